@@ -5,7 +5,7 @@ const OLD: FileTimes = { created: 900, modified: 900, changed: 900 }
 const RELABELLED: FileTimes = { ...OLD, changed: 2000 }
 const WRITTEN: FileTimes = { ...RELABELLED, modified: 2000 }
 
-describe("a member's file for which no checksum was recorded", () => {
+describe("by its timestamps, a member's file without a recorded checksum", () => {
   it.each<[string, FileTimes, FileTimes, boolean, boolean]>([
     ['is unchanged if it is older than the process', OLD, WRITTEN, false, false],
     ['is unchanged after a relabel of its directory', RELABELLED, RELABELLED, false, false],
@@ -27,5 +27,7 @@ describe('the recorded checksums of the files that a member has loaded', () => {
     [['/same', ''], false],
     [['/other', '/changed'], true],
     [['/same', '/other'], undefined],
-  ])('answers for %j with %s', (paths, expected) => expect(changedByRecord(record, paths)).toBe(expected))
+  ])('tell whether %j changed: %s', (paths, expected) =>
+    expect(changedByRecord(record, paths)).toBe(expected),
+  )
 })

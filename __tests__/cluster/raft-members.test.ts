@@ -31,6 +31,6 @@ it.each<[string, RaftMembersSeen | undefined, string]>([
     { now: OLD, snapshot: { raft: OLD, listed: RIGHT } },
     'no',
   ],
-])('judgeRaftAgreement compares raft with the member list if %s', (_, seen, expected) => {
+])("raft's configuration is compared with the member list if %s", (_, seen, expected) => {
   expect(judgeRaftAgreement(seen, LISTED)).toBe(expected)
 })

@@ -10,10 +10,10 @@ it.each([
   ['invalid database', true],
   ['no space left on device', false],
   ['snapshot missing hash but --skip-hash-check=false', false],
-])('decides whether "%s" means a damaged database', (said, isDamaged) => {
+])('the error "%s" is classified correctly as a damaged snapshot or not', (said, isDamaged) => {
   expect(isDamagedSnapshotError(said)).toBe(isDamaged)
 })
 
-it('removes the database record that etcd quotes in an error', () => {
+it('a database record that etcd quotes in an error is removed from the message', () => {
   expect(withoutQuotedRecord(OF_STATUS)).toBe('cannot unmarshal value')
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { EtcdFlag } from '../../src/cluster/desired.js'
 import { judgeUpgrade } from '../../src/etcd/releases/upgrade.js'
 
-describe('judgeUpgrade checks flags against the target release', () => {
+describe('the check of flags against the target release of an upgrade', () => {
   const flag = (text: string): EtcdFlag => {
     const [name = '', value = ''] = text.split('=')
     return { name, value }
@@ -35,7 +35,7 @@ describe('judgeUpgrade checks flags against the target release', () => {
     ['3.5.33', '3.5.33', 'feature-gates=X=true', 'does not know --feature-gates yet (it was added in 3.6)'],
     ['3.6.14', '3.6.14', 'feature-gates=X=true', undefined],
     ['3.6.14', '3.6.14', 'constructor=1', undefined],
-  ])('%s to %s with --%s', (from, to, text, says) => {
+  ])('from %s to %s gives the expected result for --%s', (from, to, text, says) => {
     const judgement = judgeUpgrade({
       from: [{ member: 'm1', version: from }],
       to,

@@ -5,7 +5,7 @@ import { pagesIn } from './database-pages.js'
 import { GROWN } from './database.fixture.js'
 import { RECORDED } from './wal.fixture.js'
 
-describe('missingCommitMark, for a WAL whose commit record was lost in a crash,', () => {
+describe('the repair of a WAL whose commit record was lost in a crash', () => {
   const ends = recordsInWalTail(RECORDED).map(({ next }) => next)
   const cutAt = (offset: number): Buffer => Buffer.concat([RECORDED.subarray(0, offset), Buffer.alloc(64)])
 
@@ -27,12 +27,12 @@ describe('missingCommitMark, for a WAL whose commit record was lost in a crash,'
   ])('returns nothing if %s', (_, end, applied) => expect(missingCommitMark(end, applied)).toBeUndefined())
 })
 
-it('reads the applied index from a database', () => {
+it('the applied index is read from a database file', () => {
   expect(appliedIndex(pagesIn(GROWN))).toBeGreaterThan(4n)
   expect(appliedIndex([])).toBe(0n)
 })
 
-it('identifies the releases that drop applied entries', () => {
+it('the etcd releases that drop applied WAL entries are identified', () => {
   const releases = ['3.4.37', '3.5.21', '3.5.22', '3.6.0', '3.6.1', '3.7.0', '']
   expect(releases.filter(dropsAppliedEntries)).toEqual(['3.4.37', '3.5.21', '3.6.0'])
 })

@@ -10,7 +10,7 @@ const valuesIn = (text: string): Readonly<Record<string, string | undefined>> =>
 /**
  * The expectations come from the data directory that 3.4.23, 3.5.33, 3.6.14 and 3.7.1 created for each file.
  */
-describe('configFile', () => {
+describe('the parser of etcd config files', () => {
   it.each<[string, string, Readonly<Record<string, string>>]>([
     ['YAML', '# mine\nname: a # b\ndata-dir: "/x"\n', { name: 'a', 'data-dir': '/x' }],
     ['JSON', '{"name": "a",\n "data-dir": "/x"}', { name: 'a', 'data-dir': '/x' }],

@@ -14,7 +14,7 @@ import {
   snapshotStatus,
 } from '../../src/etcd/storage/data.js'
 
-describe('showsDamagedData', () => {
+describe('the log check for a damaged data directory', () => {
   it.each([
     'walpb: crc mismatch',
     'wal: file not found',
@@ -74,7 +74,7 @@ const access = {
 const u64 = fc.bigInt({ min: 0n, max: (1n << 64n) - 1n })
 const i64 = fc.bigInt({ min: 1n, max: (1n << 63n) - 1n })
 
-describe('snapshot status', () => {
+describe('etcdutl snapshot status', () => {
   it.each([
     ['3.4.23', 'etcdctl'],
     ['3.5.0', 'etcdutl'],
@@ -108,9 +108,12 @@ describe('snapshot status', () => {
     )
   })
 
-  it.each(['', 'null', '[]', '{}', '{"hash":1}', 'Error: no such file'])('refuses %j', (text) => {
-    expect(() => parseSnapshotStatus(text)).toThrow(/cannot read the answer of etcdctl snapshot status/)
-  })
+  it.each(['', 'null', '[]', '{}', '{"hash":1}', 'Error: no such file'])(
+    'fails to parse the output %j',
+    (text) => {
+      expect(() => parseSnapshotStatus(text)).toThrow(/cannot read the answer of etcdctl snapshot status/)
+    },
+  )
 })
 
 describe('snapshot names', () => {
@@ -210,7 +213,7 @@ describe('etcdutl check v2store', () => {
       { kind: 'unknown', reason: 'open /var/lib/etcd/member/wal: no such file or directory' },
     ],
     [ended(0, ''), { kind: 'unknown', reason: 'its etcdutl printed nothing' }],
-  ])('has its result parsed: %j', (result, fact) => {
+  ])('output is classified correctly: %j', (result, fact) => {
     expect(parseV2Check(result)).toEqual(fact)
   })
 })
@@ -227,7 +230,7 @@ describe('detecting whether authentication is enabled', () => {
     [ended(2, '', 'Error: etcdserver: authentication failed, invalid user ID or password\n'), true],
     [ended(1, '', 'Error: context deadline exceeded\n'), undefined],
     [ended(127, '', 'not found'), undefined],
-  ])('interprets the result %j', (result, on) => {
+  ])('gives the right answer for the etcdctl result %j', (result, on) => {
     expect(parseAuthenticationStatus(result)).toBe(on)
   })
 })

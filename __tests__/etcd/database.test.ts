@@ -58,7 +58,7 @@ describe('the members read from a database', () => {
   })
 })
 
-describe('isDowngradeEnabledIn', () => {
+describe('reading the downgrade state from a database', () => {
   it('returns false if no downgrade was ever enabled, and undefined without pages', () =>
     expect([pagesIn(GROWN), []].map(isDowngradeEnabledIn)).toEqual([false, undefined]))
 })

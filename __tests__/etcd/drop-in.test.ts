@@ -105,7 +105,7 @@ describe.each([
   })
 })
 
-it('the drop-in repeats the original ExecStart line, and unsets the variable of each added flag', () => {
+it('a drop-in repeats the original ExecStart line, and unsets the variable of each added flag', () => {
   const start = started('-/bin/ionice -c2 /bin/etcd --name "%H" --pre-vote $ARGS --snapshot-count 5')
   expect(plan(start, { ...COUNT, program: '/opt/etcd' }).files?.dropIn).toMatchInlineSnapshot(`
     "# Written by etcd-deploy, which replaces changes made here: change its inputs instead.
@@ -123,7 +123,7 @@ it('the drop-in repeats the original ExecStart line, and unsets the variable of 
   `)
 })
 
-it('copies a config file only to change a setting, and keeps its secrets out of the drop-in and the plan', () => {
+it('a config file is copied only to change a setting, and its secrets stay out of drop-in and plan', () => {
   const start = configured('initial-cluster-token: hush\nenable-v2: no\nproxy: "off"\nwal-dir:\n')
   expect(Object.keys(plan(start, TO_36).files!)).toEqual(['dropIn'])
   const wish = args({ 'auto-compaction-retention': '8', 'grpc-keepalive-timeout': '1m30s' })
@@ -183,16 +183,16 @@ it.each<[string, ForeignStart, Wish, Texts]>([
     TO_36,
     {},
   ],
-])('an upgrade translates %s, and the next plan is empty', (_, start, wish, expected) => {
+])('the drop-in for an upgrade translates %s, and the next plan is empty', (_, start, wish, expected) => {
   const after = applied(start, wish)
   expect(settings(after)).toEqual(expected)
   expectEmpty(after, { runs: wish.version!, version: wish.version! })
 })
 
-it('does not revive a variable that the running release already ignores', () =>
+it('a drop-in does not revive a variable that the running release already ignores', () =>
   expectEmpty(started('/bin/etcd', { ETCD_DEBUG: 'true' })))
 
-it('adds and removes listeners only if their inputs are set', () => {
+it('a drop-in adds and removes listeners only if their inputs are set', () => {
   const start = started('/bin/etcd --listen-client-urls=https://10.0.0.1:9,http://127.0.0.1:9')
   expectEmpty(start, { localHttpListener: true })
   const metricsUrls = 'http://127.0.0.1:2381'
@@ -210,7 +210,7 @@ it.each([
   [started('/bin/etcd'), started('/bin/etcd $MORE'), ['ExecStart= in /lib/etcd.service has changed']],
   [configured('max-wals: 2'), configured('max-wals: 3'), ['--max-wals: 2 -> 3']],
   [configured('initial-cluster: a'), configured('# grown\ninitial-cluster: a,b'), []],
-])('detects a change to the files that the drop-in overrides (%#)', (before, after, changes) =>
+])('a change to the files that a drop-in overrides is detected (%#)', (before, after, changes) =>
   expect(plan(below(applied(before, COUNT), after)).changes).toEqual(changes),
 )
 
@@ -252,7 +252,7 @@ describe.each<[string, string, string, Wish, string, string]>([
     'http://a:1',
     'etcd-args',
   ],
-])('keeping one URL of a list that comes from %s', (_, line, running, wish, expected, input) => {
+])('a drop-in that keeps one URL of a list from %s', (_, line, running, wish, expected, input) => {
   const start = started(`/bin/etcd ${line}`, {}, `/bin/etcd ${running}`)
   const name = /[a-z-]+/.exec(running.slice(2))![0]
   const inProcess = ({ argv = [] }: ForeignStart) => resolveSettings({ argv }).get(name).value
@@ -273,7 +273,7 @@ describe.each<[string, string, string, Wish, string, string]>([
   })
 })
 
-it('keeps an older drop-in whose URL list is in effect', () => {
+it('an older drop-in whose URL list is in effect is kept', () => {
   const start = started(
     '/bin/etcd $ARGS',
     {},
@@ -282,7 +282,7 @@ it('keeps an older drop-in whose URL list is in effect', () => {
   expectEmpty(withOlderDropIn(start, CLOSE), CLOSE)
 })
 
-it('lets $ARGS override earlier flags, and merges feature gates', () => {
+it('a drop-in lets $ARGS override earlier flags, and merges feature gates', () => {
   const running = '/bin/etcd --max-wals 3 --max-wals 4 --feature-gates=CompactHashCheck=true'
   const start = started('/bin/etcd --max-wals 3 $ARGS', {}, running)
   const wish = {
@@ -322,7 +322,7 @@ describe('a setting in a copied config file', () => {
   })
 })
 
-it('keeps the variables of a shell wrapper, and passes the binary and flags as arguments', () => {
+it("a drop-in keeps a shell wrapper's variables, and passes the binary and flags as arguments", () => {
   const { files } = plan(started('-/bin/bash -c "GOMAXPROCS=$(nproc) /bin/etcd ${MORE}"'), TO_36)
   expect(files?.dropIn.split('ExecStart=').at(-1)).toBe(
     '-/bin/bash -c "GOMAXPROCS=$(nproc) exec \\"$$0\\" \\"$$@\\"" /opt/etcd \\\n  $MORE\n',
@@ -339,11 +339,11 @@ it.each([
   '/bin/sh -c "/bin/etcd $1" sh --name=a',
   '/usr/bin/env ETCD_NAME=a /bin/etcd',
   '/usr/bin/env -i /bin/etcd',
-])('does not rewrite %s', (line) => {
+])('no drop-in can replace the command %s', (line) => {
   expect(plan(started(line), COUNT).findings).toMatchObject([{ kind: 'start-wrapped' }])
 })
 
-it('limits the peer port in a config file, where etcd reads the names as a list', () => {
+it('peer-cert-allowed-cn is written to a config file as a list', () => {
   const wish = { ...args({ 'peer-cert-allowed-cn': 'a,b' }), version: '3.5.15' }
   const start = applied(configured('name: a'), wish)
   expect(start.configs?.at(-1)?.text).toMatch(/peer-transport-security:\s+allowed-cn:\s+- "a"\s+- "b"/)
@@ -377,7 +377,7 @@ const REFUSED: [string, ForeignStart, Wish][] = [
   ],
 ]
 
-it.each(REFUSED)('refuses with %s (%#)', (kind, start, wish) => {
+it.each(REFUSED)('a drop-in is refused as %s (%#)', (kind, start, wish) => {
   const { findings, files } = plan(start, wish)
   expect([findings.map((one) => one.kind), files]).toEqual([[kind], undefined])
   if (kind !== 'changed-below-drop-in') expectEmpty(start)

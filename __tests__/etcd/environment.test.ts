@@ -12,7 +12,7 @@ const valuesIn = (text: string): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(environmentFile.read(text, '/f').map(({ name, value }) => [name, value]))
 
 /** The expectations are the output of `env` in a systemd 252 service with this EnvironmentFile=. */
-describe('environmentFile', () => {
+describe('the parser of systemd environment files', () => {
   it.each<[string, string, Readonly<Record<string, string>>]>([
     ['whitespace around a value', 'A= a b  \nB=c', { A: 'a b', B: 'c' }],
     ['whitespace around a name', ' A = b \n', { A: 'b' }],
@@ -67,7 +67,7 @@ const through = (host: typeof PEER, ...variables: readonly (readonly [string, st
   )?.name
 
 /** Follows Go's behavior: golang.org/x/net/http/httpproxy, config_test. */
-describe('proxyFor', () => {
+describe('the choice of a proxy for a URL', () => {
   it.each<[string, readonly (readonly [string, string])[], string | undefined]>([
     ['returns no proxy without variables', [], undefined],
     ['uses HTTPS_PROXY', [['HTTPS_PROXY', 'http://p:1']], 'HTTPS_PROXY'],
@@ -158,7 +158,7 @@ const row = (
 const given = (...rows: readonly EnvironmentRow[]) =>
   nextStartVariables({ given: rows }).map(({ name, value }) => [name, value])
 
-describe('nextStartVariables', () => {
+describe("the environment of a member's next start", () => {
   it.each<[string, EnvironmentRow, string]>([
     ['unquoted', row('unit', 'ETCD_A=1'), '1'],
     ['a quoted assignment', row('unit', '"ETCD_A=a b"'), 'a b'],
@@ -253,7 +253,7 @@ describe('nextStartVariables', () => {
   })
 })
 
-it('processVariables returns the values of a running process without unquoting them', () => {
+it('the environment of a running process is read without unquoting its values', () => {
   const process = [row('process', 'ETCD_A="quoted" 5%%')]
   expect(processVariables({ given: [], process })?.[0]?.value).toBe('"quoted" 5%%')
   expect(processVariables({ given: [] })).toBeUndefined()

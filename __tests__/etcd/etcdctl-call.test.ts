@@ -8,7 +8,7 @@ it.each([
   [['defrag', '--endpoints', 'a,b', '--endpoints=c'], 'a,b,c', ['defrag']],
   [['put', '--', '--user', '--endpoints=a'], undefined, ['put', '--', '--user', '--endpoints=a']],
   [['user', 'add', 'app', '--no-password'], undefined, ['user', 'add', 'app', '--no-password']],
-])('readEtcdctlCall separates endpoints from other arguments in %j', (typed, endpoints, words) =>
+])('the etcdctl subcommand separates endpoints from other arguments in %j', (typed, endpoints, words) =>
   expect(readEtcdctlCall(typed)).toEqual({ endpoints, words }),
 )
 
@@ -18,7 +18,7 @@ it.each([
   [['--password', 'hunter2'], '--etcd-user NAME --etcd-password @FILE'],
   [['defrag', '--endpoints='], '--endpoints has no value'],
   [['defrag', '--endpoints'], '--endpoints has no value'],
-])('readEtcdctlCall rejects %j', (typed, said) => {
+])('the etcdctl subcommand rejects the arguments %j', (typed, said) => {
   expect(() => readEtcdctlCall(typed)).toThrow(said)
   expect(() => readEtcdctlCall(typed)).not.toThrow('hunter2')
 })
@@ -30,7 +30,7 @@ it.each([
   ['put /password hunter2', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
   ['get a --user root:hunter2', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
   ['get a --hosts 10.0.0.1', 'etcd-deploy etcdctl [CLUSTER] -- member list'],
-])('etcdctl %s without -- suggests %s', (typed, advice) => {
+])('"etcd-deploy etcdctl %s" without -- fails and suggests: %s', (typed, advice) => {
   const { passedOn = [], beforeDashes } = parseProgramArguments(['etcdctl', ...typed.split(' ')])
   expect(() => readEtcdctlCall(passedOn, beforeDashes)).toThrow(advice)
 })

@@ -37,7 +37,9 @@ describe('etcdctl command lines', () => {
       putLeased(access, '-key', '-value', '6b94c1'),
       ['put', '--lease=6b94c1', '--', '-key', '-value'],
     ],
-  ])('%s', (_, { argv }, words) => expect(onHost(argv)).toEqual([...COMMON, ...words]))
+  ])('have the expected arguments for %s', (_, { argv }, words) =>
+    expect(onHost(argv)).toEqual([...COMMON, ...words]),
+  )
 
   it('have no certificate flags for an endpoint without TLS', () => {
     const { argv } = endpointHealth({ ...access, endpoint: 'http://127.0.0.1:2379' })
@@ -88,6 +90,6 @@ it.each([
     [runs('--election-timeout=')],
     USUAL_REQUEST_MS,
   ],
-])('the request timeout %s', (_, desired, hosts, ms) => {
+])('the assumed etcd request timeout %s', (_, desired, hosts, ms) => {
   expect(requestTimeoutMs(desired, hosts)).toBe(ms)
 })

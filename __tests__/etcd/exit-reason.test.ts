@@ -14,7 +14,7 @@ const FAILED = bySystemd(['Failed to start etcd.service - Etcd Server.'])
 const read = (etcd: readonly string[], systemd: readonly string[]) =>
   exitReasonInJournal([...STARTING, ...byEtcd(etcd), ...bySystemd(systemd), ...FAILED].join('\n'))
 
-describe('exitReasonInJournal', () => {
+describe('finding why etcd exited in its journal', () => {
   it.each([
     // The messages of 3.6 for v2 data in the store, in the WAL, and at run time.
     [
@@ -243,7 +243,7 @@ describe('exitReasonInJournal', () => {
 const CONSTRAINT =
   "x509: a root or intermediate certificate is not authorized to sign for this name: IP address '192.168.1.1' is not permitted by any constraint"
 
-describe('whyKeyPairRejected', () => {
+describe('finding why etcd rejected its key and certificate', () => {
   // Recorded from the real binaries.
   it.each([
     [
@@ -314,7 +314,7 @@ const LINES = {
     'rejected connection from "10.0.0.150:48658" (error "tls: \\"10.0.0.150\\" does not match any of DNSNames [\\"localhost\\"]", ServerName "", IPAddresses ["10.0.0.1" "127.0.0.1"], DNSNames ["localhost"])',
 } as const
 
-describe('rejectedPeers', () => {
+describe("finding rejected peers in etcd's log", () => {
   it.each(Object.entries(LINES))(
     "finds the address that a certificate lacks, and the certificate's holder, in a log line %s",
     (_, line) => {
@@ -331,7 +331,7 @@ describe('rejectedPeers', () => {
   })
 })
 
-it('links to the manual if a waiting member receives a non-TLS connection on its peer port', () => {
+it("a non-TLS connection to a starting member's peer port is reported with a link to the manual", () => {
   const error = 'tls: first record does not look like a TLS handshake'
   const said = (port: string) =>
     read([JSON.stringify({ level: 'warn', msg: `rejected connection on ${port} endpoint`, error })], [])
@@ -341,7 +341,7 @@ it('links to the manual if a waiting member receives a non-TLS connection on its
 })
 
 it.each(['rejected connection', 'rejected connection on client endpoint'])(
-  'does not let a port probe hide the last warning: %s',
+  "a port probe in etcd's log does not hide the last real warning: %s",
   (msg) => {
     const lines = [
       { level: 'warn', msg: 'failed to publish', error: 'timed out' },

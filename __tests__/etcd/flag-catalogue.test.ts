@@ -13,7 +13,7 @@ import { BEST_PATCH } from '../../src/etcd/releases/upgrade-rules.js'
 
 const sorted = (names: Iterable<string>): readonly string[] => [...names].sort()
 
-describe('the flag catalog', () => {
+describe('the catalog of etcd flags', () => {
   it('classifies every flag of every minor version once, and no nonexistent flag', () =>
     expect(sorted(FLAG_CATALOGUE.keys())).toEqual(
       // The last flag exists only in 3.4 patch releases that are newer than the table.

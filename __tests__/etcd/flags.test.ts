@@ -11,7 +11,7 @@ const flagsOf = (changes: DesiredChanges = {}) => {
 }
 const linesOf = (changes?: DesiredChanges) => flagsOf(changes).map(({ name, value }) => `--${name}=${value}`)
 
-describe('memberFlags', () => {
+describe("the rendering of a member's etcd flags", () => {
   it("returns kubeasz's flags in its order and with its values, followed by ours", () =>
     expect(linesOf()).toEqual([
       '--name=etcd-192.168.1.1',
@@ -118,7 +118,7 @@ describe('flags that an input controls', () => {
   ])('--%s is controlled by %s', (flag, owner) => expect(FLAG_CATALOGUE.get(flag)?.owner).toBe(owner))
 })
 
-describe('gatewayIsOff', () => {
+describe('detecting a disabled JSON gateway', () => {
   const off = (...values: readonly string[]): boolean =>
     gatewayIsOff(
       desiredOf({ etcd: { args: values.map((value) => ({ name: 'enable-grpc-gateway', value })) } }),
@@ -130,7 +130,7 @@ describe('gatewayIsOff', () => {
     [['false'], true],
     [['0'], true],
     [['false', 'true'], false],
-  ])('--enable-grpc-gateway %j: %s', (values, is) => expect(off(...values)).toBe(is))
+  ])('for --enable-grpc-gateway values %j returns %s', (values, is) => expect(off(...values)).toBe(is))
 
   it('ignores other flags', () =>
     expect(

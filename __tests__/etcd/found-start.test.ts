@@ -8,7 +8,7 @@ const unit = (exec: string, more = ''): EtcdStart => ({
 })
 const nothing = { dataDir: '', walDir: '', peerUrls: [], clientUrls: [], configFile: '' }
 
-describe('findPlaces', () => {
+describe("finding etcd's paths and ports in a start command", () => {
   const cases: readonly [name: string, start: EtcdStart, places: object][] = [
     [
       'flags, where the last one wins',

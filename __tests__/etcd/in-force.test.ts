@@ -41,13 +41,13 @@ it.each<[string, Seen, string[]]>([
   ['the configured quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH, 8 * GIB), []],
   ['a different quota', seen({ 'quota-backend-bytes': `${8 * GIB}` }, BOTH), ['quota-not-in-force']],
   ['a quota that is no longer configured', seen({}, BOTH, 8 * GIB), ['quota-not-in-force']],
-])('compares the settings with a running etcd that has %s', (_, facts, kinds) => {
+])('configured settings are compared with a running etcd that has %s', (_, facts, kinds) => {
   const { faults, unchecked } = judgeInForce(facts)
   expect([faults.map(({ kind }) => kind), unchecked]).toEqual([kinds, []])
 })
 
 it.each(['settings', 'sockets', 'quotaBytes'] as const)(
-  'reports which settings cannot be verified without %s',
+  "a setting is reported as unchecked, not as wrong, if the running etcd's %s cannot be read",
   (fact) => {
     const { faults, unchecked } = judgeInForce({
       ...seen({ 'quota-backend-bytes': `${2 * GIB}` }, BOTH),

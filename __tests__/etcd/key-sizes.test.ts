@@ -16,7 +16,7 @@ const contentsOf = (puts: readonly Put[], roomForKeys?: number) => {
 const many = (count: number, keyOf: (n: number) => string, bytes = 100): readonly Put[] =>
   Array.from({ length: count }, (_, n) => [keyOf(n), bytes])
 
-describe('key prefixes', () => {
+describe('key prefixes in the breakdown of database size', () => {
   it.each<[string, readonly Put[], readonly string[]]>([
     [
       'of Kubernetes keys end at the resource type',
@@ -69,7 +69,7 @@ describe('key prefixes', () => {
   })
 })
 
-it('estimates key sizes within 5 % from a sample if there are too many keys, and reports the estimate', () => {
+it('key sizes are estimated within 5 % from a sample if there are too many keys, and marked as such', () => {
   const once = many(20_000, (n) => `/a/${n}`)
   const { keys, prefixes, estimates } = contentsOf(
     [...once, ...many(20_000, (n) => `/b/${n}`), ...once.slice(0, 10_000)],
@@ -82,7 +82,7 @@ it('estimates key sizes within 5 % from a sample if there are too many keys, and
   expect(estimates).toEqual([expect.stringContaining('one key in 8')])
 })
 
-it('discards partial key sizes when the read restarts, and has no result for an incomplete read', () => {
+it('partial key sizes are discarded when the read restarts, and an incomplete read has no result', () => {
   const reader = keySizesReader(1000)
   for (const line of ['start', `row 2 5 0 1 0 ${btoa('a')}`, 'start', 'alarm 1']) reader.take(line)
   expect(reader.contents()).toBeUndefined()
@@ -95,6 +95,6 @@ it.each([
   [Buffer.from('a\n\u001b[1m\u202e\\'), 'a\\x0a\\x1b[1m\\xe2\\x80\\xae\\x5c'],
   [Buffer.of(0xff, 0x41, 0), '\\xffA\\x00'],
   [Buffer.from('配'.repeat(100)), `${'配'.repeat(66)}…`],
-])('shows the key %o as one line of text', (key, shown) =>
+])('the key %o is printed as one line of text', (key, shown) =>
   expect(printableKey(key.toString('latin1'))).toBe(shown),
 )

@@ -9,15 +9,15 @@ it.each([
   ['# HELP revision 1\nrevision_total 2\nold_revision 3\nrevision 4\n', 4],
   ['revision NaN\n', undefined],
   ['revision \n', undefined],
-])('parses the metric in %j as %s', (text, value) => expect(metricValue(text, 'revision')).toBe(value))
+])('the metrics parser reads %j as %s', (text, value) => expect(metricValue(text, 'revision')).toBe(value))
 
-it('finds a metric after thousands of other lines', () =>
+it('the metrics parser finds a metric after thousands of other lines', () =>
   expect(metricValue(`${'other 1\n'.repeat(5000)}revision 7\n`, 'revision')).toBe(7))
 
-it('reads labels that contain separators', () =>
+it('the metrics parser reads labels that contain separators', () =>
   expect(samplesOf('peer{To="a,b=}",le="+Inf"} 3\n', 'peer')).toEqual([
     { name: 'peer', labels: { To: 'a,b=}', le: '+Inf' }, value: 3 },
   ]))
 
-it('skips the label that an upgrade has reset to 0', () =>
+it('the metrics parser skips the version label that an upgrade has reset to 0', () =>
   expect(activeLabel('version{v="3.5"} 0\nversion{v="3.6"} 1\n', 'version', 'v')).toBe('3.6'))

@@ -8,7 +8,7 @@ import {
   quoteWord,
 } from '../../src/etcd/unit/parse-unit.js'
 
-describe('parseExecStart on hand-written units', () => {
+describe('parsing ExecStart in hand-written units', () => {
   const service = (...lines: string[]) =>
     ['[Unit]', 'ExecStart=/not/this', '[Service]', ...lines, ''].join('\n')
 
@@ -56,7 +56,7 @@ describe('parseExecStart on hand-written units', () => {
   ])('handles $title', ({ unit, argv }) => expect(parseExecStart(unit)).toEqual(argv))
 })
 
-describe('parseUnit', () => {
+describe('parsing a systemd unit', () => {
   it('returns sections, keys and values in order, including repeated keys', () =>
     expect(parseUnit('; c\n[Unit]\nAfter=a\n After = b \n\n[Service]\nType=notify\nbroken\n')).toEqual([
       { section: 'Unit', key: 'After', value: 'a' },
@@ -80,7 +80,7 @@ const unitOf = (argv: readonly string[]) => {
   return `[Unit]\nDescription=x\n\n[Service]\nExecStart=${words.join(' \\\n  ')}\nRestart=always\n`
 }
 
-describe('quoteArgument', () => {
+describe('quoting an argument for a systemd unit', () => {
   it.each([
     ['--name=etcd-10.0.0.1', '--name=etcd-10.0.0.1'],
     ['--listen=https://[::1]:2379', '--listen=https://[::1]:2379'],

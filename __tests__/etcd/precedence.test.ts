@@ -43,7 +43,7 @@ const etcd = (
   return (flag) => set.get(flag)
 }
 
-it('resolves every setting with the same precedence as etcd', () => {
+it('flags, variables and the config file are resolved with the same precedence as in etcd', () => {
   fc.assert(
     fc.property(fc.array(written, { maxLength: 6 }), environment, name, (flags, given, asked) => {
       const variables = Object.entries(given).map(([flag, text]) => ({
@@ -59,7 +59,7 @@ it('resolves every setting with the same precedence as etcd', () => {
   )
 })
 
-it('reads back the flags that it renders into ExecStart', () => {
+it('flags that are rendered into ExecStart are read back unchanged', () => {
   const text = fc.string({ unit: 'binary', maxLength: 12 }).filter((one) => !one.includes('\0'))
   fc.assert(
     fc.property(fc.array(fc.record({ name, value: text }), { maxLength: 6 }), (flags) => {

@@ -7,7 +7,7 @@ import {
   releaseArchive,
 } from '../../src/etcd/releases/release.js'
 
-describe('archOfMachine', () => {
+describe('the release architecture for uname -m', () => {
   it.each([
     ['x86_64', 'amd64'],
     ['aarch64', 'arm64'],
@@ -30,8 +30,8 @@ it('a mirror uses the same URL layout as upstream', () =>
     sumsUrl: 'https://mirror.test/etcd/v3.6.14/SHA256SUMS',
   }))
 
-describe('pinnedDigest', () => {
-  it('returns the digest of a known release', () =>
+describe('the built-in SHA-256 digests of etcd releases', () => {
+  it('include a known release', () =>
     expect(pinnedDigest('3.6.14', 'amd64')).toBe(
       'ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5',
     ))
@@ -39,28 +39,25 @@ describe('pinnedDigest', () => {
   it.each([
     ['3.6.999', 'amd64'],
     ['constructor', 'amd64'],
-  ] as const)('returns nothing for %s on %s', (version, arch) =>
+  ] as const)('have no entry for %s on %s', (version, arch) =>
     expect(pinnedDigest(version, arch)).toBeUndefined(),
   )
 })
 
-describe('newestPinned', () => {
-  it.each(['amd64', 'arm64', 'ppc64le'] as const)(
-    'returns the newest pinned patch release for %s',
-    (arch) => {
-      const newest = newestPinned('3.6.0', arch) ?? ''
-      expect(newest).toMatch(/^3\.6\.\d+$/)
-      const after = Number(newest.split('.')[2]) + 1
-      for (let patch = after; patch < after + 20; patch++)
-        expect(pinnedDigest(`3.6.${patch}`, arch)).toBeUndefined()
-      expect(pinnedDigest(newest, arch)).toBeDefined()
-    },
-  )
-  it('returns nothing for a minor version without pinned releases', () =>
+describe('the lookup of the newest release with a built-in digest', () => {
+  it.each(['amd64', 'arm64', 'ppc64le'] as const)('returns the newest patch release for %s', (arch) => {
+    const newest = newestPinned('3.6.0', arch) ?? ''
+    expect(newest).toMatch(/^3\.6\.\d+$/)
+    const after = Number(newest.split('.')[2]) + 1
+    for (let patch = after; patch < after + 20; patch++)
+      expect(pinnedDigest(`3.6.${patch}`, arch)).toBeUndefined()
+    expect(pinnedDigest(newest, arch)).toBeDefined()
+  })
+  it('returns nothing for a minor version without such releases', () =>
     expect(newestPinned('3.4.45', 'amd64')).toBeUndefined())
 })
 
-describe('digestInSums', () => {
+describe('the lookup in a SHA256SUMS file', () => {
   const a = 'a'.repeat(64)
   const b = 'B'.repeat(64)
   const sums = `${a}  etcd-v1-linux-amd64.tar.gz\r\n${b} *./etcd-v1-linux-arm64.tar.gz\nnot a line\n${a.slice(1)}  short\n`
@@ -71,5 +68,7 @@ describe('digestInSums', () => {
     ['short', undefined],
     ['linux-amd64.tar.gz', undefined],
     ['', undefined],
-  ])('looks up "%s"', (name, digest) => expect(digestInSums(sums, name)).toBe(digest))
+  ])('returns a digest only for an exact, valid entry: "%s"', (name, digest) =>
+    expect(digestInSums(sums, name)).toBe(digest),
+  )
 })

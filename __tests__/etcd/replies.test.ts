@@ -26,13 +26,13 @@ it.each([
   ['0s', 0],
   ['0', 0],
   ['-1.5s', -1500],
-])('parses the Go duration %s as %d ms', (text, ms) => expect(parseGoDuration(text)).toBe(ms))
+])('the Go duration %s is parsed as %d ms', (text, ms) => expect(parseGoDuration(text)).toBe(ms))
 
-it.each(['', 'ms', '5', '5 ms', '1.ms', 'abc', '5d', '1s x'])('rejects "%s" as a Go duration', (text) =>
+it.each(['', 'ms', '5', '5 ms', '1.ms', 'abc', '5d', '1s x'])('"%s" is rejected as a Go duration', (text) =>
   expect(parseGoDuration(text)).toBeUndefined(),
 )
 
-it('adds up the units of a compound Go duration', () =>
+it('the units of a compound Go duration are added up', () =>
   fc.assert(
     fc.property(fc.nat(999), fc.nat(59), fc.nat(59), fc.nat(999), (h, m, s, ms) => {
       expect(parseGoDuration(`${h}h${m}m${s}.${String(ms).padStart(3, '0')}s`)).toBeCloseTo(
@@ -46,7 +46,7 @@ const UP = 'http://127.0.0.1:24790'
 const DOWN = 'http://127.0.0.1:1'
 const DOWN_ROW = `[{"endpoint":"${DOWN}","health":false,"took":"1.000498114s","error":"context deadline exceeded"}]\n`
 
-describe.each(VERSIONS)('results of etcdctl %s', (version) => {
+describe.each(VERSIONS)('interpreting the results of etcdctl %s', (version) => {
   const recorded = RECORDED[version]
 
   it('reports a healthy endpoint', () =>
@@ -147,7 +147,7 @@ it.each([
     'remote error: tls: unknown certificate authority',
     'write tcp 10.0.0.9:33084->10.0.0.1:2379: write: connection reset by peer, then: remote error: tls: unknown certificate authority',
   ],
-])('the cause "%s" is found in the log', (cause, log) => {
+])('the cause "%s" of an unhealthy endpoint is found in etcdctl\'s log', (cause, log) => {
   const stderr = `{"level":"warn","error":"rpc error: desc = \\"${log}\\""}\nError: unhealthy cluster\n`
   expect(healthAnswer({ code: 1, stdout: DOWN_ROW, stderr }, DOWN)).toMatchObject({ value: { cause } })
 })
@@ -158,7 +158,7 @@ const MEMBER = '2bc21162cab8eb93'
 describe.each(VERSIONS)('parsing the output of etcdctl %s', (version) => {
   const recorded = RECORDED[version]
 
-  it('endpoint health', () =>
+  it('reads endpoint health', () =>
     expect(parseEndpointHealth(recorded.health)).toEqual([
       {
         endpoint: 'http://127.0.0.1:24790',
@@ -170,7 +170,7 @@ describe.each(VERSIONS)('parsing the output of etcdctl %s', (version) => {
       },
     ]))
 
-  it('endpoint status, with exact IDs', () =>
+  it('reads endpoint status, with exact IDs', () =>
     expect(parseEndpointStatus(recorded.status)).toMatchObject([
       {
         endpoint: 'http://127.0.0.1:24790',
@@ -186,10 +186,10 @@ describe.each(VERSIONS)('parsing the output of etcdctl %s', (version) => {
       },
     ]))
 
-  it('endpoint status, which has no row for an endpoint that is down', () =>
+  it('reads endpoint status, which has no row for an endpoint that is down', () =>
     expect(parseEndpointStatus(recorded.downStatus)).toEqual([]))
 
-  it('member list, with a member that never started', () => {
+  it('reads member list, with a member that never started', () => {
     const { clusterId, memberId, members } = parseMemberList(recorded.members)
     const unstarted = BigInt(/"ID":(\d+),"peerURLs"/.exec(recorded.members)?.[1] ?? 0).toString(16)
     expect({ clusterId, memberId }).toEqual({ clusterId: CLUSTER, memberId: MEMBER })
@@ -205,7 +205,7 @@ describe.each(VERSIONS)('parsing the output of etcdctl %s', (version) => {
     ])
   })
 
-  it('lease grant', () =>
+  it('reads lease grant', () =>
     expect(BigInt(`0x${parseLeaseGrant(recorded.lease)}`)).toBe(
       BigInt(/"ID":(\d+)/.exec(recorded.lease)?.[1] ?? 0),
     ))
@@ -299,7 +299,7 @@ describe('unexpected etcdctl output', () => {
     parseAlarmList,
   }
 
-  it.each(Object.entries(readers))('makes %s fail with the first line', (_, parse) => {
+  it.each(Object.entries(readers))('makes the parser %s fail and quote the first line', (_, parse) => {
     expect(() => parse('bash: etcdctl: command not found\nmore\n')).toThrow(
       /^cannot read the answer of etcdctl [a-z ]+: it begins with "bash: etcdctl: command not found"; check /,
     )
@@ -312,7 +312,7 @@ describe('unexpected etcdctl output', () => {
     ['parseEndpointStatus with a list of strings', () => parseEndpointStatus('["a"]')],
     ['parseMemberList without members', () => parseMemberList('{}')],
     ['parseLeaseGrant without an ID', () => parseLeaseGrant('{"TTL":60}')],
-  ])('fails in %s', (_, read) => expect(read).toThrow(Failure))
+  ])('makes the parser fail: %s', (_, read) => expect(read).toThrow(Failure))
 
   it('is truncated in the error if the line is long', () =>
     expect(() => parseMemberList('x'.repeat(5000))).toThrow(/x{200}\.\.\./))
@@ -333,7 +333,7 @@ describe('unexpected etcdctl output', () => {
     ))
 })
 
-it('parses the alarm list with exact IDs and unknown alarm types', () => {
+it('the alarm list is parsed with exact IDs and unknown alarm types', () => {
   const alarms = '[{"memberID":11417610130673999598,"alarm":1},{"alarm":2},{"memberID":1,"alarm":7},{}]'
   expect(parseAlarmList(`{"header":{},"alarms":${alarms}}`)).toEqual([
     { memberId: 11417610130673999598n.toString(16), alarm: 'NOSPACE' },

@@ -14,7 +14,7 @@ it.each([
   'Environment=ETCD_INITIAL_CLUSTER=VALUE',
   "ETCD_INITIAL_CLUSTER='VALUE'\r\nOLD_ETCD_INITIAL_CLUSTER=x\r\n",
   'DAEMON_ARGS="--initial-cluster VALUE"',
-])('replaces only the value in %j', (form) => {
+])('rewriting initial-cluster replaces only the value in %j', (form) => {
   const olds = ['a=https://a:2380,c=https://c:2380', '${PEERS}', ...(/ VALUE/.test(form) ? [] : [''])]
   for (const old of olds)
     expect(replaceFlagValues(form.replace('VALUE', old), [CLUSTER])).toBe(
@@ -22,13 +22,15 @@ it.each([
     )
 })
 
-it.each(['a=x,\\\nc=y', '"a=x,\\\nc=y"', '"a=x,\nc=y"'])('replaces all lines of the value %j', (value) =>
-  expect(replaceFlagValues(`ETCD_INITIAL_CLUSTER=${value}\nA="b"`, [CLUSTER]).replaceAll('"', '')).toBe(
-    `ETCD_INITIAL_CLUSTER=${CLUSTER.value}\nA=b`,
-  ),
+it.each(['a=x,\\\nc=y', '"a=x,\\\nc=y"', '"a=x,\nc=y"'])(
+  'rewriting initial-cluster replaces all lines of the value %j',
+  (value) =>
+    expect(replaceFlagValues(`ETCD_INITIAL_CLUSTER=${value}\nA="b"`, [CLUSTER]).replaceAll('"', '')).toBe(
+      `ETCD_INITIAL_CLUSTER=${CLUSTER.value}\nA=b`,
+    ),
 )
 
-it('overrides each setting as either a flag or a variable, in the line that is in effect', () => {
+it('a rewritten start overrides each setting as a flag or a variable, in the line that is in effect', () => {
   const unitText =
     '[Service]\nExecStart=/old/etcd\nExecStart=\nExecStart=/new/etcd --initial-cluster a=x $MORE'
   const { dropIn, settings } = renderFirstStart({ unitText }, [CLUSTER, STATE], '/join')!
@@ -38,7 +40,7 @@ it('overrides each setting as either a flag or a variable, in the line that is i
   expect(settings).toBe('ETCD_INITIAL_CLUSTER_STATE=existing\n')
 })
 
-it('starts etcd with a config file only if the changed copy is mounted over it', () => {
+it('a first start with a config file requires that the changed copy is mounted over it', () => {
   const render = (lines: string) =>
     renderFirstStart({ unitText: '', config: { path: '/etcd.yml', lines } }, [STATE], '/join')
   const { dropIn, settings } = render('name: a\ninitial-cluster-state: new\n')!
@@ -52,6 +54,6 @@ it.each([
   ['ETCD_NAME = a\n', 'ETCD_NAME = b\n'],
   ['A=1\nETCD_NAME= "a"\n', 'A=1\nETCD_NAME= "b"\n'],
   ['Environment=ETCD_NAME= A=1', 'Environment=ETCD_NAME=b A=1'],
-])('replaces the value in %j, with spaces around =', (text, changed) =>
+])('rewriting a setting replaces the value in %j, with spaces around =', (text, changed) =>
   expect(replaceFlagValues(text, [{ name: 'name', value: 'b' }])).toBe(changed),
 )

@@ -38,7 +38,7 @@ const flags = (...pairs: readonly (readonly [string, string])[]) => [
 ]
 
 /** Verified with etcd 3.4.23, 3.5.33, 3.6.14 and 3.7.1. */
-describe('resolveSettings', () => {
+describe('the effective value of an etcd setting', () => {
   it.each([
     ['the default', flags(), [], { from: 'default', value: undefined, source: '' }],
     ['a flag', flags(['name', 'a']), [], { from: 'flag', value: 'a', source: '--name' }],
@@ -72,12 +72,12 @@ describe('resolveSettings', () => {
       [variable('ETCD_CONFIG_FILE', '/etc/etcd.yml')],
       { from: 'config file', value: undefined, source: '/etc/etcd.yml' },
     ],
-  ])('uses %s', (_name, argv, variables, expected) => {
+  ])('comes from %s', (_name, argv, variables, expected) => {
     expect(resolveSettings({ argv, variables }).get('name')).toEqual({ name: 'name', ...expected })
   })
 })
 
-it('reports the variable that specifies the config file, even if --config-file is empty', () => {
+it('the variable that specifies the config file is reported, even if --config-file is empty', () => {
   const variables = [variable('ETCD_CONFIG_FILE', 'etcd.yml')]
   expect(resolveSettings({ argv: flags(['config-file', '']), variables, folder: '/etc' }).configFile).toEqual(
     {
@@ -95,7 +95,7 @@ it.each([
   [flags(['data-dir', 'data']), undefined, 'data'],
   [flags(['name', 'a']), '/srv', '/srv/a.etcd'],
   [flags(), '/', '/default.etcd'],
-])('%j, started in %s, has its data in %s', (argv, folder, dataDir) =>
+])('etcd with the flags %j, started in %s, has its data in %s', (argv, folder, dataDir) =>
   expect(resolveSettings({ argv, folder }).dataDir).toBe(dataDir),
 )
 
@@ -108,15 +108,15 @@ it.each([
   expect(resolveSettings({ argv: flags(['quota-backend-bytes', value]) }).quota).toBe(quota),
 )
 
-it('parses a negative number as the value of the preceding flag', () =>
+it('a negative number is parsed as the value of the preceding flag', () =>
   expect(resolveSettings({ argv: ['etcd', '--quota-backend-bytes', '-1'] }).quota).toBe(Infinity))
 
-it('keeps the default ports 443 and 80 when listing ports', () => {
+it("the list of an etcd's ports keeps the default ports 443 and 80", () => {
   const { ports } = listening('https://a:443, http://a:80,unix://a:1,https://a:2380')
   expect(ports('listen-peer-urls')).toEqual([443, 80, 2380])
 })
 
-it('converts between flag and variable names as etcd does', () => {
+it('flag and variable names are converted into each other as etcd does', () => {
   expect(variableForFlag('--peer-client-cert-auth')).toBe('ETCD_PEER_CLIENT_CERT_AUTH')
   expect(flagForVariable('ETCD_PEER_CLIENT_CERT_AUTH')).toBe('peer-client-cert-auth')
   expect(flagForVariable('HTTPS_PROXY')).toBeUndefined()
@@ -126,11 +126,11 @@ it.each([
   ['ETCD_NAME', 'a', 'ETCD_NAME=a'],
   ['ETCD_AUTH_TOKEN', 'jwt,key=x', 'ETCD_AUTH_TOKEN'],
   ['ETCD_NAME', undefined, 'ETCD_NAME'],
-])('shows %s=%s as %s', (name, value, expected) => {
+])('the variable %s=%s is printed as %s', (name, value, expected) => {
   expect(formatVariable({ name, value })).toBe(expected)
 })
 
-describe('whyVariableIgnored', () => {
+describe('whether and why a release ignores an environment variable', () => {
   it.each([
     ['3.5.33', 'ETCD_ENABLE_V2', 'true', undefined],
     ['3.6.14', 'ETCD_ENABLE_V2', 'true', 'removed in 3.6: leave it out'],
@@ -149,7 +149,7 @@ describe('whyVariableIgnored', () => {
     ],
     ['3.7.1', 'ETCD_HEARTBEAT_INTERVAL', '100', undefined],
     ['3.7.1', 'GODEBUG', 'x', undefined],
-  ])('%s: %s=%s', (version, name, value, expected) => {
+  ])('is reported for etcd %s and %s=%s', (version, name, value, expected) => {
     expect(whyVariableIgnored(version, name, value)).toBe(expected)
   })
 })

@@ -100,7 +100,7 @@ describe('the database quota of members with an older value', () => {
     expect(quotasWith({ kept: kept.slice(1) })).toEqual([8589934592, 2000]))
 })
 
-it('treats the JSON gateway as disabled if any adopted member disables it, unless etcd-args enables it', () => {
+it('the JSON gateway counts as disabled if any adopted member disables it, unless etcd-args enables it', () => {
   const { etcd } = desiredOf({ addresses: ['10.0.0.1', '10.0.0.2'] })
   const gateway = (value: string) => [{ name: 'enable-grpc-gateway', value }]
   const inherited = [

@@ -26,8 +26,8 @@ const DOCUMENT_FORM: DesiredChanges = {
   etcd: { hardening: false, localHttpListener: true },
 }
 
-describe('renderUnit', () => {
-  it("renders kubeasz's unit plus three flags, no start timeout and no proxy variables", () =>
+describe('the generated systemd unit', () => {
+  it("is kubeasz's unit plus three flags, no start timeout and no proxy variables", () =>
     expect(linesOf(DOCUMENT_FORM).filter((line) => !line.startsWith('#'))).toEqual([
       '[Unit]',
       'Description=Etcd Server',

@@ -16,7 +16,7 @@ const v2 = (member: string, kind: V2Fact['kind'], reason = ''): V2Fact => ({ mem
 const judge = (from: readonly string[], to: string, more: Partial<UpgradeQuestion> = {}) =>
   judgeUpgrade({ from: members(...from), to, flags: [], ...more })
 
-describe('judgeUpgrade allows', () => {
+describe('the upgrade check allows', () => {
   it.each<[from: string[], to: string, minor: boolean, notes: RegExp[]]>([
     [['3.6.14'], '3.6.14', false, []],
     [['3.5.16', '3.5.16', '3.5.16'], '3.5.30', false, []],
@@ -49,7 +49,7 @@ describe('judgeUpgrade allows', () => {
     [['3.5.16'], '3.5.5', false, [/is downgraded/, /3\.5\.5 has .* bugs/]],
     // A member with an unknown version does not hide the versions of the others.
     [['', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],
-  ])('%j to %s', (from, to, minor, notes) => {
+  ])('members on %j to move to %s', (from, to, minor, notes) => {
     const judgement = judge(from, to)
     expect(judgement).toMatchObject({ ok: true, minor })
     if (!judgement.ok) return
@@ -66,7 +66,7 @@ describe('judgeUpgrade allows', () => {
   })
 })
 
-describe('judgeUpgrade', () => {
+describe('the upgrade check', () => {
   it.each<[from: string[], to: string, reason: RegExp, path: string]>([
     [
       ['3.5.16'],

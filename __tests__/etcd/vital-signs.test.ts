@@ -5,7 +5,7 @@ import { SOCKETS, vitalMetrics } from './vital-signs.fixture.js'
 const read = (...samples: readonly string[]) =>
   parseVitalMetrics(samples, { now: 1.7985e9 + 60, heartbeatMs: 100, electionMs: 1000 })
 
-it('vital metrics separate the sampling window from the totals since the start', () => {
+it('latency and election metrics separate the sampling window from the totals since the start', () => {
   expect(
     read(vitalMetrics({ syncs: [5000] }), vitalMetrics({ syncs: [5001, 20, 1], leaders: 3 })),
   ).toMatchObject({
@@ -27,13 +27,13 @@ it('vital metrics separate the sampling window from the totals since the start',
   })
 })
 
-it('vital metrics restart the window for a member that restarted during it', () => {
+it('the metrics sampling window starts again for a member that restarted during it', () => {
   const { speed } = read(vitalMetrics({ syncs: [5000], start: 1.79e9 }), vitalMetrics({ syncs: [7] }))!
   expect([speed.logSyncs.window.samples, speed.leaderChanges.window]).toEqual([7, 0])
 })
 
-it('vital metrics are undefined for a non-etcd server, or a member that exited during the window', () =>
+it('sampled metrics are undefined for a non-etcd server, or a member that exited during the window', () =>
   expect([read('up 1', 'up 1'), read(vitalMetrics(), '')]).toEqual([undefined, undefined]))
 
-it('uses the round-trip time of the busiest connection to each address', () =>
+it('the round-trip time to each address comes from the busiest connection', () =>
   expect(Object.fromEntries(parseSocketRoundTrips(SOCKETS))).toEqual({ '10.0.0.2': 180.5, 'fd00::3': 1.5 }))

@@ -8,11 +8,14 @@ const B = '2'
 const OLD = { voters: [A, B], learners: [] }
 const LISTED = { voters: [A], learners: ['ffffffffffffffff'] }
 
-describe('membersInSnapshot', () => {
-  it.each([false, true])('reads both the raft configuration and the member list, packed: %s', (packed) => {
-    const members = { raft: { voters: [A, B], learners: ['7', '80'] }, listed: LISTED }
-    expect(membersInSnapshot(snapshotFile(members, { packed }))).toEqual(members)
-  })
+describe('reading the members from a raft snapshot file', () => {
+  it.each([false, true])(
+    'returns both the raft configuration and the member list (packed protobuf: %s)',
+    (packed) => {
+      const members = { raft: { voters: [A, B], learners: ['7', '80'] }, listed: LISTED }
+      expect(membersInSnapshot(snapshotFile(members, { packed }))).toEqual(members)
+    },
+  )
 
   it('returns nothing for a truncated, damaged or empty snapshot', () => {
     const file = snapshotFile({ raft: OLD, listed: LISTED })
@@ -31,13 +34,13 @@ it.each([
   [`2 switched to configuration voters=(${BigInt(`0x${A}`)}) learners=(18446744073709551615)`, LISTED],
   ['2 switched to configuration voters=()', { voters: [], learners: [] }],
   ['2 became follower at term 3', undefined],
-])('parses the raft configuration from the log line: %s', (line, expected) => {
+])('the raft configuration is parsed from the log line: %s', (line, expected) => {
   expect(membersSwitchedTo(line)).toEqual(expected)
 })
 
 const LAST = { term: '2', index: '6' }
 
-describe('lastWalEntry', () => {
+describe('the WAL reader', () => {
   it.each([
     ['that ends at the last record', RECORDED],
     ['with preallocated space', Buffer.concat([RECORDED, Buffer.alloc(4096)])],

@@ -46,7 +46,7 @@ const hosts = (
     }
   })
 
-describe('observeCluster', () => {
+describe("reading the cluster's state from its members", () => {
   it.each([
     ['no cluster if etcd is not running', [undefined, undefined], undefined],
     ['no cluster if no member responds', [down, down], undefined],
@@ -201,7 +201,7 @@ const askedBut = async (
   return { refused: await observeAccess(seen, granted), calls }
 }
 
-describe('observeAccess', () => {
+describe("the check that etcd authentication accepts the members' certificates", () => {
   it('reports no refusal if etcd rejects only the revision, and sends one query per common name', async () => {
     const { refused, calls } = await asked([etcd, FUTURE], [etcd, FUTURE], [etcd, FUTURE])
     expect(refused).toEqual([])

@@ -68,7 +68,7 @@ const probe = (endpoint: string, more: Partial<CommitProbe> = {}): CommitProbe =
   ...more,
 })
 
-describe('measureCommitLatency', () => {
+describe('measuring commit latency', () => {
   it('writes leased keys over one persistent connection, and revokes the lease', async () => {
     const { endpoint, calls, connections } = await gateway()
     const found = await measureCommitLatency(probe(endpoint))
@@ -180,7 +180,7 @@ describe('measureCommitLatency', () => {
   })
 })
 
-describe('percentilesOf', () => {
+describe('latency percentiles', () => {
   const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 
   it.each([
@@ -190,11 +190,11 @@ describe('percentilesOf', () => {
     ['100 samples', upTo(100), { p50: 50, p99: 99, max: 100 }],
     ['101 samples', upTo(101), { p50: 51, p99: 100, max: 101 }],
     ['200 samples', upTo(200), { p50: 100, p99: 198, max: 200 }],
-  ])('handles %s', (_name, samples, expected) => expect(percentilesOf(samples)).toEqual(expected))
+  ])('are correct for %s', (_name, samples, expected) => expect(percentilesOf(samples)).toEqual(expected))
 
-  it('throws if there are no samples', () => expect(() => percentilesOf([])).toThrow(RangeError))
+  it('throw if there are no samples', () => expect(() => percentilesOf([])).toThrow(RangeError))
 
-  it('returns actual samples in ascending order, each covering its share of the samples', () => {
+  it('are actual samples in ascending order, each covering its share of the samples', () => {
     fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: 1e6, noNaN: true }), { minLength: 1 }), (samples) => {
         const { p50, p99, max } = percentilesOf(samples)

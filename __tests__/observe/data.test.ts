@@ -74,7 +74,7 @@ const TOO_LARGE = expect.stringContaining('larger than 128 MiB')
 const ALONE = 'fewer than two voters answer at the checked URLs'
 const OTHER = { revision: '105', raftAppliedIndex: '500' }
 
-describe('compareData', () => {
+describe("the comparison of the members' data", () => {
   it('hashes a small database once, at the newest revision that all members have', async () => {
     const { says, asked } = await compare({}, { statuses: [{ revision: '98', raftAppliedIndex: '498' }] }, {})
     expect(says).toBeUndefined()
@@ -210,7 +210,7 @@ const statuses = names.map((member) => ({ member, version: '3.5.30', storageVers
 const dataCompared = { matching: names }
 const seen: Observed = { ...convergedWorld, cluster: { ...cluster, statuses, dataCompared } }
 
-describe('observedComparison', () => {
+describe("reusing an earlier comparison of the members' data", () => {
   it('returns the data comparison if all members were queried, whatever other hosts exist', () => {
     expect(observedComparison(seen)).toEqual(dataCompared)
     const left = bareHost(memberAt('10.0.0.4'))
@@ -231,7 +231,7 @@ describe('observedComparison', () => {
   })
 })
 
-describe('queryKeyHashes', () => {
+describe("querying the members' key hashes", () => {
   const answer = (endpoint: string, revision: string, hash: string, compact = '1'): EtcdctlResult => ({
     code: 0,
     stdout: `[{"Endpoint":"${endpoint}","HashKV":{"header":{"revision":${revision}},"hash":${hash},"compact_revision":${compact}}}]`,

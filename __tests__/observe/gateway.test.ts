@@ -49,7 +49,7 @@ const MEMBERS =
   `{${HEADER}, "members":[{"ID":"13805491212860493186", "name":"etcd-10.0.0.13", "peerURLs":["https://10.0.0.13:2380"], ` +
   '"clientURLs":["https://10.0.0.13:2379"]}, {"ID":"1", "peerURLs":["https://10.0.0.14:2380"], "isLearner":true}]}'
 
-describe('gatewayReader', () => {
+describe('the JSON gateway client', () => {
   const open: { server: Server; agent: Agent }[] = []
   const asked: string[] = []
   afterEach(() => {

@@ -75,7 +75,7 @@ const lost: RunEtcdctl = () => Promise.reject(new Error('the connection is lost.
 const healthOf = (answers: Awaited<ReturnType<typeof probeHealth>>): (boolean | string)[] =>
   answers.endpoints.map(({ health }) => (health.ok ? health.value.healthy : health.reason))
 
-describe('probeHealth', () => {
+describe('the cluster health probe', () => {
   it("queries each endpoint's health and status and one member list, all from the first host", async () => {
     const [first, second] = [place('healthy', 'healthy', 'healthy'), place('healthy', 'healthy', 'healthy')]
     const answers = await probeHealth({ endpoints, from: [first.run, second.run] })
@@ -207,7 +207,7 @@ const wait = async (looks: readonly HealthVerdict[], timeoutMs: number, signal?:
   return { last, said, count }
 }
 
-describe('waitHealthy', () => {
+describe('waiting for a healthy cluster', () => {
   it('checks once and logs nothing if the cluster is healthy', async () => {
     expect(await wait([verdict()], 1000)).toEqual({ last: verdict(), said: [], count: 1 })
   })
@@ -257,7 +257,7 @@ describe('waitHealthy', () => {
   })
 })
 
-describe('withReadsAhead', () => {
+describe("prefetching the health probe's queries", () => {
   it('sends only read-only queries in advance, and does not repeat them', async () => {
     const { run, asked } = place('healthy', 'healthy', 'healthy')
     const plain = { endpoints: atHome.slice(0, 1), from: [run] }

@@ -42,8 +42,8 @@ const failing = (kind: 'failed' | 'timeout', message: string): HostSession => ({
 describe.each([
   ['through the SSH server', session],
   ['using bash on the host', prohibited(session)],
-])('tryConnection %s', (_name, from) => {
-  it('recognizes the probe listener by its token', async () => {
+])('the connection test between hosts %s', (_name, from) => {
+  it("recognizes this action's temporary listener by its token", async () => {
     const port = await serve((socket) => socket.end('the word\n'))
     expect(await tryConnection(from, '127.0.0.1', port, 'the word')).toEqual({
       outcome: 'probed',
@@ -60,7 +60,7 @@ describe.each([
     expect((await tryConnection(from, '127.0.0.1', port, 'the word')).outcome).toBe('reached')
   })
 
-  it('accepts any listener if no probe listener is expected', async () => {
+  it('accepts any listener if no temporary listener is expected', async () => {
     const port = await serve(() => undefined)
     expect((await tryConnection(from, '127.0.0.1', port, undefined)).outcome).toBe('reached')
   })
@@ -74,7 +74,7 @@ describe.each([
   })
 })
 
-describe('tryConnection', () => {
+describe('the connection test between hosts', () => {
   it.each([
     ['failed', 'No route to host'],
     ['timeout', 'no answer within 3000 ms'],
@@ -99,7 +99,7 @@ describe('tryConnection', () => {
   })
 })
 
-describe('withoutDeadPeers', () => {
+describe("the list of a member's connected peers", () => {
   const member = members[0]!
   const row = (id: string, url: string) => ({
     id,
@@ -132,7 +132,7 @@ describe('withoutDeadPeers', () => {
 })
 
 describe.skipIf(!existsSync('/usr/bin/systemd-socket-activate')).each(SHELLS)(
-  'holdProbeListener under $name',
+  'the temporary listener for connection tests, under $name,',
   ({ argv }) => {
     const host = localSession(argv)
 

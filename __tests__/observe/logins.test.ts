@@ -18,7 +18,7 @@ const user: DeclaredUser = {
 }
 
 it.each([true, undefined])(
-  'the login check detects whether the gateway authenticates requests as the member: %s',
+  "the login check detects whether the gateway gives callers the member's identity: %s",
   async (lends) => {
     const binDir = mkdtempSync(join(tmpdir(), 'logins-'))
     onTestFinished(() => rmSync(binDir, { recursive: true }))

@@ -34,7 +34,7 @@ const paths =
   }
 const pathOf = ({ url = '' }: { url?: string | undefined }): string => new URL(url, 'http://etcd').pathname
 
-it('reads a revision above a million, also if it arrives in pieces', async () => {
+it('a revision above a million is read from the metrics, also if it arrives in pieces', async () => {
   const member = await host((_, response) => {
     response.write('etcd_debugging_mvcc_current_revision 1')
     setTimeout(() => response.end('.000061e+06\n'), 20)
@@ -42,7 +42,7 @@ it('reads a revision above a million, also if it arrives in pieces', async () =>
   expect(await revisionFromMetrics(member, 20_000)).toBe('1000061')
 })
 
-describe('isReady', () => {
+describe("a member's readiness according to /readyz", () => {
   it.each([
     ['is true if /readyz succeeds', { '/readyz': 200, '/health': 503 }, true],
     ['is false if /readyz fails', { '/readyz': 503, '/health': 200 }, false],
@@ -93,7 +93,7 @@ describe('isReady', () => {
   })
 })
 
-describe('parseClusterVersion', () => {
+describe('the cluster version in the metrics', () => {
   it.each([
     ['# HELP x\netcd_cluster_version{cluster_version="3.5"} 1\nmore\n', '3.5.0'],
     [
@@ -102,12 +102,12 @@ describe('parseClusterVersion', () => {
     ],
     ['etcd_server_version{server_version="3.6.14"} 1\n', undefined],
     ['', undefined],
-  ])('reads %j', (text, version) => {
+  ])('is parsed correctly from %j', (text, version) => {
     expect(parseClusterVersion(text)).toBe(version)
   })
 })
 
-it('askLoopback distinguishes a broken connection from a refused one', async () => {
+it('a request to the metrics port distinguishes a broken connection from a refused one', async () => {
   const breaking = await host((request) => request.socket.destroy())
   expect(await askLoopback(breaking)({ path: '/', timeoutMs: 20_000 })).toMatchObject({ kind: 'failed' })
   expect(await askLoopback(without('refused'))({ path: '/', timeoutMs: 20_000 })).toEqual({ kind: 'nobody' })
@@ -235,7 +235,7 @@ const metrics = (...rows: readonly string[]): string =>
 const row = (remote: string, count: number | string): string =>
   `etcd_network_active_peers{Local="72f544d75a7da740",Remote="${remote}"} ${count}`
 
-describe('parseActivePeers', () => {
+describe('parsing the active peers from the metrics', () => {
   it.each<[string, string, readonly string[] | undefined]>([
     [
       'lists two active peers',
@@ -266,7 +266,7 @@ describe('parseActivePeers', () => {
   })
 })
 
-describe('readMetricsPort', () => {
+describe("reading a member's metrics", () => {
   it('reads the peers and the cluster version from one response, and stops once it has both', async () => {
     let asked = 0
     const endless = await hostWith(
@@ -333,7 +333,7 @@ describe('metrics connections that are opened in advance', () => {
   })
 })
 
-it('reports the configured limit when the retry on a new connection times out too', async () => {
+it('a metrics request reports the configured timeout if its retry on a new connection times out too', async () => {
   let isSilent = false
   const asked = await member((_, _request, response) => void (isSilent || response.end()))
   await ask(asked)

@@ -57,20 +57,20 @@ it.each<[string, Member, HostObserved, Scenario]>([
   ['a new member', named, w.bareHost(named), {}],
   ['a member that moves while the cluster is down', named, w.runningHost(second), {}],
   ['a new peer URL', { ...second, peerUrl: named.peerUrl }, w.runningHost(second), { cluster: w.cluster }],
-])('resolves the advertised name on every host for %s', async (_, member, host, scenario) =>
+])('the DNS check resolves the advertised name on every host for %s', async (_, member, host, scenario) =>
   expect(await check(member, host, scenario)).toEqual({
     problems: [`${PROBLEM} ${first.name}, ${second.name}`],
     lookups: 2,
   }),
 )
 
-it("resolves a client name only on the member's own host, and reports a timeout", async () =>
+it("the DNS check resolves a client name only on the member's own host, and reports a timeout", async () =>
   expect(await check({ ...named, peerUrl: second.peerUrl }, w.bareHost(named), { status: 124 })).toEqual({
     problems: [`${PROBLEM} ${second.name} (the lookup timed out)`],
     lookups: 1,
   }))
 
-it.each([0, 127])('reports no unresolved name if getent exits with %i', async (status) =>
+it.each([0, 127])('the DNS check reports no unresolved name if getent exits with %i', async (status) =>
   expect(await check(named, w.bareHost(named), { status })).toEqual({ problems: [], lookups: 2 }),
 )
 
@@ -78,6 +78,6 @@ it.each<[string, Member, HostObserved, Scenario]>([
   ['IP addresses', second, w.bareHost(second), {}],
   ['a member that keeps its name', named, w.runningHost(named), {}],
   ['a backup', named, w.bareHost(named), { operation: 'backup' }],
-])('makes no DNS lookup for %s', async (_, member, host, scenario) =>
+])('the DNS check makes no lookup for %s', async (_, member, host, scenario) =>
   expect(await check(member, host, scenario)).toEqual({ problems: [], lookups: 0 }),
 )

@@ -47,7 +47,7 @@ const world = (...answers: readonly (readonly [version: string, answer: CommandR
   return { observe, ran }
 }
 
-describe('observeUpgrade', () => {
+describe('the host inspection before an upgrade', () => {
   it.each([
     ['3.5.33', ['3.4.23', '3.4.23'], 2],
     ['3.5.33', ['3.5.30', '3.4.23'], 1],
@@ -59,7 +59,7 @@ describe('observeUpgrade', () => {
     // The raft snapshots, which reveal v2 keys, are read together with the host facts.
     ['3.6.14', ['3.4.23', '3.4.23'], 2],
     ['3.7.1', ['3.5.33', '3.5.33'], 6],
-  ])('to %s from %j runs only the checks that this upgrade needs: %i', async (to, versions, count) => {
+  ])('to %s from %j runs only the %i commands that this upgrade needs', async (to, versions, count) => {
     const { observe, ran } = world(...versions.map((version) => [version, CLEAN] as const))
     const facts = await observe(to)
     expect(ran).toHaveLength(count)
@@ -163,7 +163,7 @@ const alert = (number: number): Server =>
     socket.once('data', () => socket.end(Buffer.from([0x15, 3, 3, 0, 2, 2, number]))),
   )
 
-describe('observeServedCertificate', () => {
+describe('reading the certificate that a member serves', () => {
   it('returns the serial number of the served certificate', async () => {
     const host = await hostWith(createServer({ cert: ca.certPem, key: ca.keyPem }))
     const serial = new X509Certificate(ca.certPem).serialNumber.toLowerCase().replace(/^0+/, '')
@@ -187,7 +187,7 @@ describe('observeServedCertificate', () => {
   )
 })
 
-describe('retryAtCurrentAddress', () => {
+describe('retrying queries for a member whose address is changing', () => {
   const member = members[0]!
   const moving = { ...member, clientUrl: 'https://10.0.0.99:2379', peerUrl: 'https://10.0.0.99:2380' }
   const run: Site['run'] = ({ args = [] }) => Promise.resolve(ok(args.join(' ')))

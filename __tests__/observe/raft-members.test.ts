@@ -110,7 +110,7 @@ describe.each(SHELLS)("a member's effective raft configuration, under $name", ({
     expect(await seen(BAD, {}, { runs: false })).toEqual({ works: 'until-restart', asked: false }))
 })
 
-it('reads the members from a database that commits continuously', async () => {
+it('the members can be read from a database that commits continuously', async () => {
   const [bin, snap] = [join(folder, 'bin'), join(folder, 'member/snap')]
   for (const path of [bin, snap]) mkdirSync(path, { recursive: true })
   writeFileSync(join(snap, 'db'), GROWN)

@@ -7,7 +7,7 @@ import { timePipelined, timingsOf } from '../../src/observe/health/pipeline.js'
 import { measureReadLatency, watchReadLatency, withStalls } from '../../src/observe/health/read-latency.js'
 import { connectToEndpoint } from '../../src/runner/endpoint-connection.js'
 
-describe('timingsOf', () => {
+describe('computing read latency from pipelined responses', () => {
   it.each([
     ['excludes the network delay', { 102: 1, 104: 1, 107: 1, 109: 1 }, [2, 3, 2], false],
     ['takes the mean of a batch', { 102: 1, 110: 4, 112: 1 }, [2, 2], false],
@@ -21,7 +21,7 @@ describe('timingsOf', () => {
   })
 })
 
-describe('timePipelined', () => {
+describe('timing pipelined requests', () => {
   const requests = Array.from({ length: 6 }, () => ({ url: new URL('http://127.0.0.1/') }))
   const silent = (): Duplex => new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() })
 
@@ -41,7 +41,7 @@ describe('timePipelined', () => {
   })
 })
 
-describe('measureReadLatency', () => {
+describe('measuring read latency', () => {
   const portWith = async (status: number, isClientPort = false) => {
     const paths: unknown[] = []
     const server = createServer(({ url }, response) => {
@@ -60,7 +60,7 @@ describe('measureReadLatency', () => {
     ['3.5.9', true, '/readyz/linearizable_read'],
     ['3.5.9', false, '/health?exclude=NOSPACE&exclude=CORRUPT'],
     ['3.6.1', false, '/readyz/linearizable_read'],
-  ])('reads from etcd "%s" (client port: %s) at %s', async (version, isClientPort, path) => {
+  ])('on etcd "%s" (through the client port: %s) requests %s', async (version, isClientPort, path) => {
     const port = await portWith(200, isClientPort)
     expect((await measureReadLatency(port, { version }))?.latencyMs).toBeGreaterThan(0)
     expect(new Set(port.paths)).toEqual(new Set([path]))
@@ -86,7 +86,7 @@ describe('measureReadLatency', () => {
   })
 })
 
-describe('withStalls', () => {
+describe('adding stalled reads to the measured latency', () => {
   const measured = { latencyMs: 3, latencyMethod: 'reads', slowestReadMs: 5 } as const
   /** Returns reads of 3 ms with a network delay of 80 ms. */
   const fast = (length: number): number[] => Array.from({ length }, () => 83)

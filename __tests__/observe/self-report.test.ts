@@ -110,7 +110,7 @@ describe('a cluster that is checked through its metrics ports', () => {
   it.each([
     ['3.5.33', true],
     ['3.6.15', false],
-  ])('lists learners as not checked on %s: %s', async (version, isListed) => {
+  ])('lists learners as not checked on etcd %s: %s', async (version, isListed) => {
     const { unchecked = [] } = await judged([], { version })
     expect(unchecked.some(({ text }) => text.includes('learner'))).toBe(isListed)
   })

@@ -41,7 +41,7 @@ const compare = async (...told: readonly ReportSummary[]) => {
 
 const IDLE = has({ compactRevision: '9' })
 
-describe('compareSnapshotSource', () => {
+describe("comparing a snapshot's source member with the others", () => {
   it.each<readonly [string, readonly ReportSummary[], string, string]>([
     ['queries one follower and spares the leader', [has(1), has(1), has(1)], 'same ac', 'a0 c9'],
     ['queries the leader if no follower responds', [has(1), has(1), DOWN], 'same ab', 'a0 b9'],

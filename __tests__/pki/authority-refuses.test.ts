@@ -16,7 +16,7 @@ const oddCurve = makeCa({ key: 'secp256k1', subject: '/CN=odd' })
 const request = openssl(['req', '-new', '-key', fileWith(ec.keyPem), '-subj', '/CN=x'])
 const garbled = ec.certPem.replace(/\n[A-Za-z0-9+/]{64}/, `\n${'A'.repeat(64)}`)
 
-describe('checkAuthority refuses', () => {
+describe('the validation of ca-cert and ca-key refuses', () => {
   const key = root.keyPem
   const encrypted = openssl(['pkcs8', '-topk8', '-passout', 'pass:x'], key)
   const oldEncrypted = openssl(['rsa', '-traditional', '-aes128', '-passout', 'pass:x'], key)

@@ -14,7 +14,7 @@ const anyUse = makeCa({
   extensions: ['basicConstraints=critical,CA:TRUE', 'extendedKeyUsage=anyExtendedKeyUsage'],
 })
 
-describe('checkAuthority accepts', () => {
+describe('the validation of ca-cert and ca-key accepts', () => {
   it.each([
     ['RSA, PKCS#8', root.certPem, root.keyPem],
     ['RSA, PKCS#1', root.certPem, pkcs1],
@@ -51,7 +51,7 @@ describe('checkAuthority accepts', () => {
   })
 })
 
-describe('checkAuthority warns about', () => {
+describe('the validation of ca-cert and ca-key warns about', () => {
   it.each([
     ['a weak RSA key', weak.certPem, weak.keyPem, /only 1024 bits/],
     ['a CA that expires soon', ending.certPem, ending.keyPem, /expires in 10 days/],
@@ -80,7 +80,7 @@ describe('checkAuthority warns about', () => {
   })
 })
 
-it('signs with a reissued CA and ignores its old copy, in either order', () => {
+it('certificates are signed with a reissued CA, not with its old copy, in either bundle order', () => {
   const old = makeCa({ keyPem: ec.keyPem, subject: '/CN=ec-root', days: 3 }).certPem
   for (const bundle of [old + ec.certPem, ec.certPem + old]) {
     const { authority, warnings } = checkAuthority(bundle, ec.keyPem, now)

@@ -3,7 +3,7 @@ import { checkCaBundle, kubernetesCaWarnings } from '../../src/pki/ca-bundle.js'
 import { farAhead, leaf, now, root } from './cas.js'
 import { makeCa, makeKey } from './openssl.js'
 
-describe('checkCaBundle', () => {
+describe('the validation of a CA bundle', () => {
   it('accepts a CA certificate without its key', () => {
     expect(checkCaBundle(`text\n${root.certPem.replaceAll('\n', '\r\n')}`, now)).toEqual({
       caPem: root.certPem,
@@ -33,19 +33,19 @@ describe('checkCaBundle', () => {
 
 const caNamed = (name: string): string => makeCa({ key: 'P-256', subject: `/O=k8s/CN=${name}` }).certPem
 
-describe('kubernetesCaWarnings', () => {
+describe('the warning about reusing the Kubernetes CA', () => {
   const cases: readonly [name: string, warned: boolean][] = [
     ['kubernetes', true],
     ['kubernetes-ca', true],
     ['etcd-ca', false],
     ['my kubernetes', false],
   ]
-  it.each(cases)('decides whether to warn about a CA named %s', (name, warned) => {
+  it.each(cases)('appears only for the names of the Kubernetes CA: %s', (name, warned) => {
     const warning = expect.stringContaining(`CN=${name}, which is also the name of the CA of Kubernetes`)
     expect(kubernetesCaWarnings(caNamed(name))).toEqual(warned ? [warning] : [])
   })
 
-  it('finds the Kubernetes CA in a bundle, and returns nothing for empty input', () => {
+  it('appears for that CA in a bundle, and not for empty input', () => {
     expect(kubernetesCaWarnings(caNamed('etcd-ca') + caNamed('kubernetes'))).toHaveLength(1)
     expect(kubernetesCaWarnings('')).toEqual([])
   })

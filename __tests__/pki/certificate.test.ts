@@ -6,7 +6,7 @@ const der = Buffer.from(Array.from({ length: 150 }, (_, index) => (index * 7) % 
 const pem = writePem('CERTIFICATE', der)
 const two = pem + writePem('RSA PRIVATE KEY', Buffer.from('second'))
 
-describe('readPem', () => {
+describe('the PEM parser', () => {
   it.each([
     ['in standard form', two],
     ['with CRLF', two.replaceAll('\n', '\r\n')],

@@ -14,7 +14,7 @@ import {
   splitSansByKind,
 } from '../../src/pki/der.js'
 
-describe('checkSubject', () => {
+describe('the validation of a certificate subject', () => {
   it('accepts the default subject', () => {
     expect(
       checkSubject([
@@ -57,7 +57,7 @@ describe('checkSubject', () => {
   })
 })
 
-describe('encodeName and decodeName', () => {
+describe('the DER encoder and decoder of distinguished names', () => {
   it('round-trip any valid name', () => {
     const value = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 15 })
     const pair = fc
@@ -71,7 +71,7 @@ describe('encodeName and decodeName', () => {
   })
 })
 
-describe('sameName', () => {
+describe('the comparison of distinguished names', () => {
   it.each([
     [
       'the same order',
@@ -116,12 +116,12 @@ describe('sameName', () => {
       [['OU', 'a']],
       false,
     ],
-  ] as const)('compares names with %s', (_, a, b, same) => {
+  ] as const)('gives the expected result for %s', (_, a, b, same) => {
     expect(sameName(a, b)).toBe(same)
   })
 })
 
-it('formatName writes a distinguished name in readable form', () => {
+it('a distinguished name is printed in readable form', () => {
   expect(
     formatName([
       ['C', 'CN'],
@@ -130,7 +130,7 @@ it('formatName writes a distinguished name in readable form', () => {
   ).toBe('C=CN,CN=etcd')
 })
 
-describe('ipOctets', () => {
+describe('the encoding of IP addresses for certificates', () => {
   it.each([
     ['10.0.0.1', '0a000001'],
     ['::', '0'.repeat(32)],
@@ -163,7 +163,7 @@ describe('ipOctets', () => {
   })
 })
 
-describe('splitSansByKind', () => {
+describe('splitting subject alternative names', () => {
   it('separates names from addresses, and drops duplicates with a different spelling', () => {
     expect(
       splitSansByKind([
@@ -179,7 +179,7 @@ describe('splitSansByKind', () => {
   })
 })
 
-describe('encodeSans', () => {
+describe('the encoding of subject alternative names', () => {
   it('is read back by decodeSans', () => {
     const sans = { dns: ['a.example', 'localhost'], ips: ['127.0.0.1', 'fd00::1'] }
     expect(decodeSans(encodeSans(sans))).toEqual(sans)

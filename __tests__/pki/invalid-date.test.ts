@@ -6,6 +6,6 @@ it.each([
   ['200101000000Z', true],
   ['<00101000000Z', false],
   ['209901000000Z', false],
-])('parseCertificate accepts the notBefore date %s: %s', (date, known) => {
+])('a certificate with the notBefore date %s can be parsed: %s', (date, known) => {
   expect(parseCertificate(craft({ notBefore: utc(date), extensions: [] }).der) !== undefined).toBe(known)
 })

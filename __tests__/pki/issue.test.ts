@@ -204,7 +204,7 @@ describe('a certificate with arbitrary names and subject', () => {
   })
 })
 
-describe('issueCertificate', () => {
+describe('issuing a certificate', () => {
   const authority = authorityOf(root, now)
   const { notBefore, notAfter } = authority.issuer
   const later = (date: Date, ms: number): Date => new Date(date.getTime() + ms)

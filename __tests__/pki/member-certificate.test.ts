@@ -21,7 +21,7 @@ const fourth = memberAt('etcd-4.example')
 const members = [first, second, third, fourth]
 const authority = authorityOf(root, now)
 
-describe('memberCertificateRequest', () => {
+describe('the request for a member certificate', () => {
   it.each([
     ['a member with an IPv4 address', first, {}, ['localhost'], ['10.0.0.1', '127.0.0.1']],
     ['a member with an IPv6 address', third, {}, ['localhost'], ['fd00::3', '127.0.0.1']],
@@ -50,7 +50,7 @@ describe('memberCertificateRequest', () => {
   })
 })
 
-describe('validityWithin', () => {
+describe('the validity period of a new certificate', () => {
   const { notBefore, notAfter } = authority.issuer
   const inAnHour = new Date(now.getTime() + 3_600_000)
 
@@ -73,7 +73,7 @@ describe('validityWithin', () => {
   })
 })
 
-describe('generateKey', () => {
+describe('key generation', () => {
   it.each(['rsa-2048', 'ecdsa-p256', 'ecdsa-p384'] as const)(
     'generates unencrypted PKCS#8 %s keys that stay hidden when printed',
     async (kind) => {
@@ -94,7 +94,7 @@ describe('generateKey', () => {
   )
 })
 
-describe('issueForRequest', () => {
+describe('issuing a key and certificate', () => {
   it('returns a certificate and its matching key', async () => {
     const request = memberCertificateRequest({
       member: third,
@@ -124,8 +124,8 @@ describe('issueForRequest', () => {
   })
 })
 
-describe('issueClientCertificate', () => {
-  it('issues a one-hour certificate that is valid only for client authentication', async () => {
+describe("the runner's client certificate", () => {
+  it('lasts one hour, and is valid only for client authentication', async () => {
     const { certificatePem, privateKeyPem } = await issueClientCertificate(authority, { hours: 1, now })
     const facts = readCertificate(certificatePem)
     expect(facts?.subject).toEqual([['CN', CLIENT_COMMON_NAME]])

@@ -17,7 +17,7 @@ const wanted = {
 const review = (pem: string, caPem: string, trustedPem = caPem): readonly string[] =>
   reviewCertificate({ pem, caPem, trustedPem, wanted, now, renewBeforeMs: 30 * 86_400_000 })
 
-describe('reviewCertificate predicts rejection by etcd', () => {
+describe("the check of whether etcd would reject a member's certificate", () => {
   const limited = makeCa({
     key: 'P-256',
     subject: '/CN=limited',

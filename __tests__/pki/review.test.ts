@@ -57,7 +57,7 @@ const review = (
 ): readonly string[] =>
   reviewCertificate({ pem, caPem: root.certPem, wanted, now, renewBeforeMs: 30 * DAY, ...change })
 
-describe('reviewCertificate finds no problem', () => {
+describe("the check of a member's existing certificate finds no problem", () => {
   it.each([
     ['in a certificate that matches the request', made(), {}],
     [
@@ -89,7 +89,7 @@ describe('reviewCertificate finds no problem', () => {
   })
 })
 
-describe('reviewCertificate reports', () => {
+describe("the check of a member's existing certificate reports", () => {
   it.each([
     ['text that is not a certificate', 'rubbish', {}, ['cannot be read']],
     ['an empty file', '', {}, ['cannot be read']],
@@ -189,7 +189,7 @@ describe('reviewCertificate reports', () => {
   })
 })
 
-describe('expiresSoon', () => {
+describe('whether a certificate is due for renewal', () => {
   it.each([
     ['is true for a one-year certificate with ten days left', 365, 355, true],
     ['is false for a one-year certificate with forty days left', 365, 325, false],
@@ -204,24 +204,24 @@ describe('expiresSoon', () => {
   })
 })
 
-describe('daysLeft', () => {
+describe('the days until a certificate expires', () => {
   it.each([
     [0.5, 0],
     [1, 1],
     [30.9, 30],
     [-0.5, -1],
-  ])('rounds %d remaining days down to %d', (ahead, days) => {
+  ])('are rounded down from %d to %d', (ahead, days) => {
     const notAfter = inDays(400)
     const seconds = Math.floor(notAfter.getTime() / 1000) * 1000
     expect(daysLeft(made({ notAfter }), new Date(seconds - ahead * DAY))).toBe(days)
   })
 
-  it('returns undefined for text without a certificate', () => {
+  it('are undefined for text without a certificate', () => {
     expect(daysLeft('rubbish', now)).toBeUndefined()
   })
 })
 
-describe('sameCaBundle', () => {
+describe('the comparison of CA bundles', () => {
   const both = root.certPem + ec.certPem
   it.each([
     ['the same text', both, both, true],
@@ -239,7 +239,7 @@ describe('sameCaBundle', () => {
     ['a damaged copy of a certificate', both, root.certPem + ec.certPem.slice(0, 200), false],
     ['an additional damaged certificate', root.certPem, root.certPem + ec.certPem.slice(0, 200), false],
     ['no certificates', '', '', false],
-  ])('compares bundles with %s', (_, a, b, same) => {
+  ])('gives the expected result for %s', (_, a, b, same) => {
     expect(sameCaBundle(a, b)).toBe(same)
     expect(sameCaBundle(b, a)).toBe(same)
   })
@@ -305,7 +305,7 @@ describe('an externally signed certificate', () => {
   it.each([
     ['its common name as a SAN, as step-ca adds', 'DNS:monitor', undefined],
     ['an additional SAN', 'DNS:monitor,DNS:a', ['the certificate also covers a, which is not requested']],
-  ])('for a client without requested names is checked if it has %s', async (_, names, wrong) => {
+  ])('for a client without requested names may have only its CN as a SAN: %s', async (_, names, wrong) => {
     const usages = ['clientAuth'] as const
     const subject = [['CN', 'Monitor']] as const
     const request = { subject, sans: { dns: [], ips: [] }, key: 'ecdsa-p256', usages } as const

@@ -5,7 +5,7 @@ import { makeCa } from './openssl.js'
 it.each([
   ['TRUE', true],
   ['FALSE', false],
-])('trusts a leaf through a certificate with CA:%s: %s', (isCa, trusted) => {
+])('a leaf is trusted through an intermediate with CA:%s: %s', (isCa, trusted) => {
   const root = makeCa({ key: 'P-256', subject: '/CN=root' })
   const extensions = [`basicConstraints=CA:${isCa}`]
   const middle = makeCa({ key: 'P-256', subject: '/CN=middle', issuer: root, extensions })

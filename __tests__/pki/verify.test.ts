@@ -61,7 +61,7 @@ const withIntermediate = (change: Craft, top: Craft = {}, isTrusted = false): Ca
 const caWith = (...extensions: readonly Buffer[]): Craft => ({ extensions: [EXT.ca(), ...extensions] })
 const LAN_ONLY = caWith(EXT.constraints([LAN], []))
 
-describe('verifyChain accepts, as Go does,', () => {
+describe('certificate chain verification accepts, as Go does,', () => {
   it.each<[string, Case]>([
     ['an ECDSA CA', direct({})],
     ['an Ed25519 CA', direct({ keys: edKeys() })],
@@ -88,7 +88,7 @@ describe('verifyChain accepts, as Go does,', () => {
   })
 })
 
-describe('verifyChain rejects', () => {
+describe('certificate chain verification rejects', () => {
   it.each<[string, Case, ChainProblem['kind']]>([
     ['another CA of the same name', [[LEAF], [craft({ keys: ecKeys('P-521') })]], 'authority'],
     ['an issuer name in a different string type', direct({}, { issuerName: cn('ca', 0x13) }), 'authority'],
