@@ -1,5 +1,4 @@
 import { certificateDaysLeft } from '../../health/certificate-expiry.js'
-import type { Site } from '../../host/site.js'
 import { checkSnapshotAge, findNewestSnapshot, startSnapshotLists } from '../backup/snapshots.js'
 import {
   clientAccessFromRunner,
@@ -14,8 +13,12 @@ import { gateOnHealth } from './check.js'
 import { probeCommitsFromRunner, probeCommits } from './commit-latency.js'
 import { endpointCollector } from './endpoint-collector.js'
 import { enforceFailOn } from './failure.js'
-import { hostCollector } from './host-collector.js'
 import { withLostQuorumAdvice } from './lost-quorum.js'
+import {
+  type FirstContact,
+  type ReconnectingCollector,
+  reconnectingCollector,
+} from './reconnecting-collector.js'
 import { healthWithoutRoot } from './without-root.js'
 
 /**
@@ -43,7 +46,12 @@ export const healthFromRunner = (run: Run): Promise<void> =>
  */
 export const health = async (run: Run): Promise<void> => {
   if (run.inputs.desired.endpoints.length > 0) await healthFromRunner(run)
-  else await withLocatedMembers(run, healthFromHosts, (logins) => healthWithoutRoot(run, logins))
+  else
+    await withLocatedMembers(
+      run,
+      (located, sites, _, logins) => healthFromHosts(located, { asked: run, sites, logins: logins! }),
+      (logins) => healthWithoutRoot(run, logins),
+    )
   enforceFailOn(run)
 }
 
@@ -53,8 +61,13 @@ export const healthWithoutWaiting = (run: Run): Promise<void> => {
   return health(runFor(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
 }
 
-const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> => {
-  const collector = hostCollector(run, sites)
+const healthFromHosts = async (run: Run, first: FirstContact): Promise<void> => {
+  const collector = reconnectingCollector(run, first)
+  await checkWithRoot(run, collector).finally(collector.close)
+}
+
+const checkWithRoot = async (run: Run, collector: ReconnectingCollector): Promise<void> => {
+  const sites = collector.sites()
   const lists = startSnapshotLists(run, sites)
   const clientAccess = startClientAccess(run, sites)
   await withLostQuorumAdvice(run, sites, () =>
@@ -64,7 +77,7 @@ const healthFromHosts = async (run: Run, sites: readonly Site[]): Promise<void> 
       run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
   )
-  await probeCommits(run, sites, (await collector.running()).requestMs)
+  await probeCommits(run, collector.sites(), (await collector.running()).requestMs)
   await checkSnapshotAge(run, lists)
   await issueCheckedCertificates(run, sites, await clientAccess())
 }

@@ -8,13 +8,14 @@ import { clientCollector, probeFromHosts } from './client-collector.js'
 import { metricsFromHosts } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
 import { findRaftMismatches } from './raft-members.js'
-import { readTimerOverSsh } from './read-latency.js'
+import { type ReadTimer, readTimerOverSsh } from './read-latency.js'
 import { inspectRunningMembers, type Running } from './running-members.js'
 import { isClusterStopped } from './stopped.js'
 
 const INSPECTION_WAIT_MS = 1000
 
 export interface HostCollector extends Collector {
+  readonly timeReads: ReadTimer
   /** The latest reading of the hosts. */
   readonly running: () => Promise<Running>
 }

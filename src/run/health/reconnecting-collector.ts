@@ -1,0 +1,110 @@
+/** Keeps a check with root connected to the hosts, which may refuse SSH for a while or reboot. */
+import type { Member } from '../../cluster/member.js'
+import type { EndpointAnswers } from '../../cluster/status/answers.js'
+import { canQuery } from '../../host/as-member.js'
+import { serviceState } from '../../host/service.js'
+import type { Site } from '../../host/site.js'
+import { isTransient } from '../../ssh/connect-failure.js'
+import type { HostSession } from '../../ssh/port.js'
+import { withCancellation } from '../../ssh/wrappers.js'
+import { waitAtMost } from '../../time/abort.js'
+import { closeSessions } from '../first-connection.js'
+import { findMembers } from '../locate/for-queries.js'
+import { withEtcdLogin } from '../locate/sites.js'
+import type { Run } from '../run.js'
+import { type HostCollector, hostCollector } from './host-collector.js'
+import type { Logins } from './host-routes.js'
+import { isClusterStopped } from './stopped.js'
+
+/** How long a check whose endpoints are all healthy waits for a login. */
+const LOGIN_WAIT_MS = 5000
+
+export interface ReconnectingCollector extends HostCollector {
+  /** The hosts that the check has reached by now. */
+  readonly sites: () => readonly Site[]
+  /** Closes the sessions that it has opened. */
+  readonly close: () => Promise<void>
+}
+
+export interface FirstContact {
+  /** The run before its members were located. */
+  readonly asked: Run
+  readonly sites: readonly Site[]
+  readonly logins: Logins
+}
+
+/** Returns a `hostCollector` that logs in again after each probe, to the hosts without a connection. */
+export const reconnectingCollector = (run: Run, first: FirstContact): ReconnectingCollector => {
+  const { asked, logins } = first
+  const { members } = asked.inputs.desired
+  const late: HostSession[] = []
+  const pending = new Map<Member, Promise<unknown>>()
+  const rejected = new Set(
+    members.filter(({ name }) => logins.failures.has(name) && !isTransient(logins.failures.get(name))),
+  )
+  let { sites } = first
+  let collector = hostCollector(run, sites)
+  let [located, isClosed] = [0, false]
+
+  const sessionOf = ({ name }: Member) => [...logins.sessions, ...late].find(({ member }) => member === name)
+  const connect = async (member: Member, { name, health, askedBy }: EndpointAnswers): Promise<void> => {
+    const site = sites.find((one) => one.member === name)
+    if (site) {
+      // Only a failed command tells a lost connection from a host that merely cannot query etcd.
+      if (canQuery(site) && (!health.ok || askedBy !== undefined))
+        await serviceState(site).catch(() => site.reconnect?.())
+    } else if (sessionOf(member) === undefined) {
+      const session = await logins.logIn(member)
+      if (isClosed) await session.close()
+      else late.push(...withEtcdLogin([withCancellation(session, run.signal)], run.inputs))
+    }
+  }
+  const connectOnce = (answer: EndpointAnswers, index: number): Promise<unknown> | undefined => {
+    const member = members[index]!
+    if (!pending.has(member) && !rejected.has(member)) {
+      const attempt = connect(member, answer).catch((error) => isTransient(error) || rejected.add(member))
+      pending.set(
+        member,
+        attempt.finally(() => pending.delete(member)),
+      )
+    }
+    return pending.get(member)
+  }
+  const includeLateHosts = async (): Promise<void> => {
+    located = late.length
+    const sessions = members.flatMap((member) => sessionOf(member) ?? []).filter((one) => !one.whyNotRoot)
+    // The check goes on with the hosts that it has if the new ones cannot be used.
+    const found = await findMembers(asked, sessions).catch(() => undefined)
+    const names = run.inputs.desired.members.map(({ name }) => name)
+    if (found?.sites.every(({ member }) => names.includes(member)))
+      collector = hostCollector(run, (sites = found.sites))
+  }
+
+  return {
+    from: collector.from,
+    everyMs: collector.everyMs,
+    probe: async () => {
+      if (late.length > located) await includeLateHosts()
+      const probed = await collector.probe()
+      const answers = run.inputs.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : []
+      const hasOlderAttempt = pending.size > 0
+      const connectAll = () => Promise.all(answers.map(async (answer, index) => connectOnce(answer, index)))
+      const connecting = connectAll()
+      if (!answers.every(({ health }) => health.ok && health.value.healthy)) return probed
+      // This may be the last probe, and a host may have booted during it. An older attempt can still fail.
+      await waitAtMost(hasOlderAttempt ? connecting.then(connectAll) : connecting, LOGIN_WAIT_MS)
+      if (late.length === located) return probed
+      await includeLateHosts()
+      return collector.probe()
+    },
+    details: (waited) => collector.details(waited),
+    timeReads: (...args) => collector.timeReads(...args),
+    isStopped: () => isClusterStopped(run, sites),
+    running: () => collector.running(),
+    sites: () => sites,
+    close: () => {
+      isClosed = true
+      return closeSessions(late)
+    },
+  }
+}
