@@ -12,12 +12,12 @@ const shownOf = (messages: readonly string[]): readonly string[] => {
 const numbered = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `warning ${index + 1}`)
 
-describe('limitedAnnotations', () => {
-  it.each([0, 1, 9, 10])('shows all of %d messages', (count) => {
+describe('the limit on the number of CI annotations', () => {
+  it.each([0, 1, 9, 10])('lets all of %d messages through unchanged', (count) => {
     expect(shownOf(numbered(count))).toEqual(numbered(count))
   })
 
-  it('merges the messages over the limit into the last annotation', () => {
+  it('merges the excess messages into the last annotation', () => {
     const shown = shownOf(numbered(12))
     expect(shown).toHaveLength(10)
     expect(shown.at(-1)).toBe('3 more:\n- warning 10\n- warning 11\n- warning 12')
@@ -37,7 +37,7 @@ describe('limitedAnnotations', () => {
     expect(all).toEqual(['a', 'b'])
   })
 
-  it('never exceeds the limit or loses a message', () => {
+  it('is never exceeded, and loses no message', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 60 }), (count) => {
         const shown = shownOf(numbered(count))
@@ -52,8 +52,8 @@ describe('limitedAnnotations', () => {
 const details = (status: string, journal: string) =>
   failureDetails({ member: 'etcd-1', serviceName: 'etcd', status, journal })
 
-describe('failureDetails', () => {
-  it('shows status and journal under their commands', () => {
+describe('the service status and journal of a failed member in the log', () => {
+  it('appear under the systemctl and journalctl commands that printed them', () => {
     expect(details('● etcd.service\n   Active: failed\n', 'bind: address already in use\n')).toEqual([
       'systemctl status etcd on etcd-1:',
       '  | ● etcd.service',
@@ -63,7 +63,7 @@ describe('failureDetails', () => {
     ])
   })
 
-  it('keeps the last lines of a long journal', () => {
+  it('include only the last lines of a long journal', () => {
     const lines = details('', Array.from({ length: 200 }, (_, index) => `line ${index}`).join('\n'))
     expect(lines).toContain('  | line 199')
     expect(lines).toContain('  | line 150')
@@ -84,7 +84,7 @@ describe('failureDetails', () => {
     ['a right-to-left override', 'a\u202eb', '  | a{U+202E}b'],
     ['colours', '\u001b[31mred\u001b[0m', '  | red'],
   ]
-  it.each(steering)('neutralizes %s', (_, line, shown) => {
+  it.each(steering)('are printed harmlessly if they contain %s', (_, line, shown) => {
     expect(details(line, '')[1]).toBe(shown)
   })
 })

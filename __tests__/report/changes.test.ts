@@ -33,11 +33,11 @@ it.each<[string, Outcome]>([
     applying(stage('users', 'a', { user: 'app' }), stage('authentication', 'a', { isOn: true })),
   ],
   ['Corrected files on 1 member', applying(stage('correct', 'a'))],
-])('the last line starts with "%s"', (change, ended) => {
+])('the last log line of a run that changed the cluster starts with "%s"', (change, ended) => {
   expect(finalSentence(ended).split(' (')[0]).toBe(`${change}; 3 of 3 endpoints healthy`)
 })
 
-it('the last line of a staged rollout has the new version and the remaining members', () => {
+it('the last log line of a rollout paused by stop-after has the new version and the remaining members', () => {
   const stages = [release('a')]
   const upgrade = { from: [], to: '3.7.3', minor: true }
   const rollout = { updated: [], remaining: ['b', 'c'] }

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { alignedColumns } from '../../src/report/columns.js'
 
-it('alignedColumns fits every cell into 80 columns, in order', () => {
+it('a text table fits every cell into 80 columns, in order', () => {
   const row = fc.array(fc.integer({ min: 1, max: 78 }), { minLength: 6, maxLength: 6 })
   fc.assert(
     fc.property(fc.array(row, { minLength: 2 }), (widths) => {
@@ -19,7 +19,7 @@ it.each([
   [77, '  '],
   [78, ' '],
   [79, '\n  '],
-])('alignedColumns follows a cell of %i characters with %j', (width, gap) => {
+])('a text table separates a cell of %i characters from the next cell with %j', (width, gap) => {
   const cell = 'x'.repeat(width)
   expect(alignedColumns(['A', 'B'], [[cell, 'y']]).join('\n')).toContain(`${cell}${gap}y`)
 })

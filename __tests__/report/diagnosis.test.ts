@@ -89,8 +89,9 @@ it.each<[Illness, string]>([
   [{}, 'nothing is wrong'],
   [{ unchecked: ['the speed of c'] }, 'nothing is wrong in what could be checked, 1 check skipped'],
   [{ ...ILL, one: { role: 'down' } }, 'there is no answer from c; 1 more finding'],
-])('the headline summarizes diagnosis %#', (illness, expected) =>
-  expect(headline(diagnosed(illness))).toBe(expected),
+])(
+  'the headline of a diagnosis states the first finding, or that nothing is wrong (case %#)',
+  (illness, expected) => expect(headline(diagnosed(illness))).toBe(expected),
 )
 
 it('the summary page of a diagnosis escapes key names', () => {

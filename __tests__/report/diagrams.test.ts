@@ -39,7 +39,7 @@ describe('the mermaid diagrams of the summary', () => {
   })
 })
 
-describe('mermaidLabel', () => {
+describe('text for a mermaid diagram label', () => {
   const cases: readonly [text: string, plain: string][] = [
     ['etcd-10.0.0.1', 'etcd-10.0.0.1'],
     ['a:b;c#d"e`f', 'a b c d e f'],
@@ -48,5 +48,5 @@ describe('mermaidLabel', () => {
     ['<b>', 'b'],
     ['x'.repeat(50), `${'x'.repeat(39)}…`],
   ]
-  it.each(cases)('converts %j to %j', (text, plain) => expect(mermaidLabel(text)).toBe(plain))
+  it.each(cases)('is sanitized from %j to %j', (text, plain) => expect(mermaidLabel(text)).toBe(plain))
 })

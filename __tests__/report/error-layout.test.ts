@@ -38,13 +38,13 @@ const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Fa
     next: 'start sshd',
   })
 
-describe('the layout of an error', () => {
-  it('names a member once if it is the subject', () => {
+describe('a printed error', () => {
+  it("has no member prefix if its message already starts with that member's name", () => {
     expect(shown(new Failure({ where: 'n1', what: 'n1 is down' }))).toBe('Error: n1 is down.')
     expect(shown(new Failure({ where: 'n1', what: 'n10 is down' }))).toBe('Error: n1: n10 is down.')
   })
 
-  it('has a line for each fact, and one for the command', () => {
+  it('has separate lines for the cause, the state, the next step and the suggested command', () => {
     const facts = { where: 'n2', what: 'not healthy', why: 'etcd exited', state: 'n2 was rolled back' }
     expect(shown(new Failure({ ...facts, next: 'run the backup operation', nextRun: runOf('backup') })))
       .toMatchInlineSnapshot(`
@@ -80,7 +80,7 @@ describe('the layout of an error', () => {
     `)
   })
 
-  it('shows the only finding of a refusal as its cause', () => {
+  it('shows one Cause line if a plan is refused for the same reason on every member', () => {
     expect(shown(refusal(finding('n1', 'no data', 'prune'), finding('n2', 'no data', 'prune'))))
       .toMatchInlineSnapshot(`
       "Error: refused.
@@ -91,7 +91,7 @@ describe('the layout of an error', () => {
     `)
   })
 
-  it('lists the members that have the same difference', () => {
+  it('lists members with the same configuration difference on one line', () => {
     const differences = ['n1', 'n2'].map(
       (member) => ({ member, aspect: 'unit', removedBy: 'restart', detail: 'differs' }) as const,
     )
@@ -112,7 +112,7 @@ describe('the layout of an error', () => {
     `)
   })
 
-  it('merges health problems, and keeps a cause that was added later', () => {
+  it('merges identical health problems of members, and keeps a cause that was added later', () => {
     const causes = ['n1 is unhealthy: timeout', 'n2 is unhealthy: timeout', 'there is no leader']
     const hosts = ['n1', 'n2'].map((name) => ({ where: name, name, address: '' }))
     const why = `${causes.join('; ')}; n1 was stopped`

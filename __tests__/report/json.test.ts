@@ -91,7 +91,7 @@ describe('replaying a JSON report', () => {
     return JSON.stringify({ ...rest, plan: JSON.parse(JSON.stringify(plan), edit) as unknown })
   }
 
-  it('ignores the wording of any plan', () => {
+  it("finds the same plan even if the report's messages are worded differently", () => {
     const reword = (name: string, value: unknown) =>
       name !== 'member' && typeof value === 'string' && value.includes(' ') ? 'other words' : value
     fc.assert(
@@ -109,7 +109,7 @@ describe('replaying a JSON report', () => {
     ['after', 'aa'],
     ['files', undefined],
     ['clusterId', 'aa'],
-  ])('reports a difference in %s', (field, other) => {
+  ])('reports that the plan differs if its field "%s" was changed', (field, other) => {
     const { same, lines } = replay(edited(restart(), (name, value) => (name === field ? other : value)))
     expect(same).toBe(false)
     expect(lines).toContain('The plan differs from the one in the report:')
@@ -123,7 +123,7 @@ describe('replaying a JSON report', () => {
     expect([same, lines.at(-1)]).toEqual([true, 'Not in the report, and so not compared: plan.quorum.'])
   })
 
-  it('prints a different digest without failing', () => {
+  it('reports a differing plan digest, but does not fail because of it', () => {
     const { same, lines } = replay(JSON.stringify({ ...(JSON.parse(restart()) as object), planDigest: 'aa' }))
     expect(same).toBe(true)
     expect(lines.at(-1)).toMatch(/^The digest of the report is aa, this one is [0-9a-f]{64}\./)
@@ -175,7 +175,7 @@ describe('replaying a JSON report', () => {
       }),
       'no plan can be made from this report: ',
     ],
-  ])('refuses %s', (_, text, said) => {
+  ])('fails with an explanation for %s', (_, text, said) => {
     expect(() => replay(text)).toThrow(said)
   })
 })

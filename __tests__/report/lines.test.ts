@@ -3,7 +3,7 @@ import { renderReportJson } from '../../src/report/json.js'
 import { finalSentence, planLines, verdictLines } from '../../src/report/lines.js'
 import { problemsOfKind, blockedPlan, bootstrapPlan, endpoint, outcome, sick, verdict } from './samples.js'
 
-describe('verdictLines', () => {
+describe('the log of a health check', () => {
   it('prints the lines of etcdctl endpoint health, in order', () => {
     const endpoints = [endpoint(1, { took: '2.210885ms' }), sick(2, 'context deadline exceeded')]
     expect(
@@ -22,7 +22,7 @@ describe('verdictLines', () => {
   })
 })
 
-describe('planLines', () => {
+describe('the log of a plan', () => {
   it('marks additions with +, and shows a single member by name', () => {
     expect(planLines(bootstrapPlan)).toEqual([
       'bootstrap 1 member with etcd 3.6.14',
@@ -41,7 +41,7 @@ describe('planLines', () => {
   })
 })
 
-describe('finalSentence', () => {
+describe('the last log line of a run', () => {
   const cases: readonly [name: string, of: Parameters<typeof outcome>[0], expected: string][] = [
     ['reports that nothing was changed', {}, '3 of 3 endpoints healthy, nothing was changed (2.0 s).'],
     [
@@ -49,7 +49,11 @@ describe('finalSentence', () => {
       { changed: true },
       'Applied the plan; 3 of 3 endpoints healthy (2.0 s).',
     ],
-    ['health', { operation: 'health' }, '3 of 3 endpoints healthy (2.0 s).'],
+    [
+      'reports the healthy endpoints after a health check',
+      { operation: 'health' },
+      '3 of 3 endpoints healthy (2.0 s).',
+    ],
     [
       'reports healthy endpoints in an unhealthy cluster',
       { operation: 'health', healthy: false },
@@ -66,7 +70,7 @@ describe('finalSentence', () => {
   })
 })
 
-describe('renderReportJson', () => {
+describe('the JSON report', () => {
   it('contains the whole outcome, with null for unknown values', () => {
     const report = JSON.parse(renderReportJson(outcome({ plan: bootstrapPlan })))
     expect(report).toMatchObject({

@@ -67,7 +67,7 @@ describe('the summary page', () => {
   })
 })
 
-describe('layOut', () => {
+describe('fitting Markdown into a size limit', () => {
   const ten = table(
     ['a'],
     Array.from({ length: 10 }, (_, at) => [`row ${at}`]),

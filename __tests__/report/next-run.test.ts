@@ -37,15 +37,15 @@ it.each<[string, Failure, AdvisedRun | undefined]>([
   ['a list of problems', failure({ next: FIX_LISTED_PROBLEMS }), undefined],
   ['a sentence without data', failure({ next: 'run the restore operation, then run again' }), undefined],
   ['a refusal with advice', failure({ ...RETRY, advice: [runOf('plan')] }), { set: { operation: 'plan' } }],
-])('finds the run to advise for %s', (_, error, run) => {
+])('an error suggests the right command to run next, or none, for %s', (_, error, run) => {
   expect(advisedRunOf(errorParts(error, String))).toEqual(run)
 })
 
-it('keeps the run of each host in a combined failure', () => {
+it("an error that combines several hosts keeps each host's own suggested command", () => {
   const { items } = errorParts(combineHostFailures([onHost(1, FULL), onHost(1, 'other')], 3), String)
   expect(items.map(advisedRunOf)).toEqual([{}, undefined])
 })
 
-it('reports the next step only as a sentence', () => {
+it('the reported fields of an error include the next step as text, but not its internal data', () => {
   expect(Object.keys(failureFacts(onHost(1, FULL))).filter((key) => /next|fix/.test(key))).toEqual(['next'])
 })

@@ -8,7 +8,7 @@ import { blockedPlan, bootstrapPlan, endpoint, outcome, rollPlan, sick, verdict 
 
 const JSON_OUTPUTS = ['latencies', 'commit-latencies', 'endpoints', 'members', 'plan'] as const
 
-describe('renderOutputs', () => {
+describe("rendering the action's outputs", () => {
   it.each<readonly [ShownPlan | undefined, string]>([
     [undefined, ''],
     [{ kind: 'ready', stages: [], summary: 'nothing to change' }, 'none'],
@@ -131,7 +131,7 @@ describe('renderOutputs', () => {
     [{ operation: 'plan', remaining: [] }, '[]'],
     [{ operation: 'deploy' }, 'null'],
     [{ operation: 'health' }, ''],
-  ] as const)('lists the remaining members of %j as %s', (known, text) =>
+  ] as const)('sets the remaining output for the result %j to %s', (known, text) =>
     expect(renderOutputs(outcome(known)).remaining).toBe(text),
   )
 

@@ -91,7 +91,7 @@ describe('the overview of a plan', () => {
     expect(answers['On failure']).toMatch(/is rolled back$/)
   })
 
-  it('shows the members that stop-after leaves, and undo advice that the planner accepts', () => {
+  it('lists the members that stop-after postpones, and a way to undo that gives a valid plan', () => {
     const old = running('3.5.16', '3.5.16', '3.5.16')
     const answers = answersOf(planned(old, { stopAfter: 'all-but-one' }).plan)
     expect(answers).toMatchObject({
@@ -134,7 +134,7 @@ describe('the overview of a plan', () => {
     )
   })
 
-  it('lists no hooks for a renewal, which runs none', () => {
+  it('lists no hooks for a certificate renewal, which runs none', () => {
     expect(answersOf(PLANS.renewal.plan, { ...w.desired, roll })[GATES]).not.toMatch(/hook/)
   })
 
@@ -143,9 +143,12 @@ describe('the overview of a plan', () => {
     expect(answersOf(rollPlan, asked)[GATES]).toMatch(/with no soak; no max-write-gap; no hooks$/)
   })
 
-  it.each(['none', 'bootstrap', 'backup'] as const)('has no gates for the plan "%s"', (name) => {
-    expect(Object.keys(answersOf(PLANS[name].plan)).filter((about) => about !== 'Restarts')).toEqual([])
-  })
+  it.each(['none', 'bootstrap', 'backup'] as const)(
+    'says nothing about health checks or rollback for the plan "%s", which restarts no member',
+    (name) => {
+      expect(Object.keys(answersOf(PLANS[name].plan)).filter((about) => about !== 'Restarts')).toEqual([])
+    },
+  )
 })
 
 describe('housekeeping in a plan', () => {

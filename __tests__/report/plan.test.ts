@@ -89,16 +89,19 @@ describe('rendered plans', () => {
     ['blocked', 'blocked', [`- ${one}, ${two}, ${three}: /opt/kube/bin`]],
   ]
 
-  it.each(cases)('%s: has the kind %s, and lists its restarts and changes', (name, kind, lines) => {
+  it.each(cases)('for "%s" set plan-kind to %s, and list their restarts and changes', (name, kind, lines) => {
     const of = PLANS[name]
     const log = planLines(of.plan!)
     for (const line of lines) expect(log.filter((one) => one.trim().startsWith(line))).toHaveLength(1)
     expect(renderOutputs(of)['plan-kind']).toBe(kind)
   })
 
-  it.each(Object.keys(PLANS) as (keyof typeof PLANS)[])('%s: has no chart on the summary page', (name) => {
-    expect(diagramsIn(renderSummary(PLANS[name]))).toEqual([])
-  })
+  it.each(Object.keys(PLANS) as (keyof typeof PLANS)[])(
+    'for "%s" have no chart on the summary page',
+    (name) => {
+      expect(diagramsIn(renderSummary(PLANS[name]))).toEqual([])
+    },
+  )
 
   it('show a change that applies to all hosts only once', () => {
     const page = pageOf(PLANS.roll)

@@ -115,7 +115,7 @@ describe('the metrics output', () => {
     ])
   })
 
-  it('blames no member for a deploy that fails before its check', () => {
+  it('has no per-member series if a deploy fails before its health check', () => {
     expect(samplesOf({ operation: 'deploy', verdict: undefined }).join()).not.toContain('member')
   })
 

@@ -32,7 +32,7 @@ const facts = (internal?: unknown): RecordedFacts =>
   recordFacts(withInternal(w.desired, internal), withInternal(observed, internal), w.now)
 const reportOf = (results: Outcome): ReportDocument => JSON.parse(renderReportJson(results)) as ReportDocument
 
-describe('internal fields of Desired and Observed', () => {
+describe('internal fields of the desired and observed state in a JSON report', () => {
   it('appear only in replayData', () => {
     const { replayData, ...others } = reportOf(outcome({ recorded: facts() })).recorded!
     expect(others).toEqual(recordFacts(w.desired, observed, w.now))

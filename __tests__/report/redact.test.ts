@@ -4,7 +4,7 @@ import { makeSecretRegistry, makeRedactor, maskableLines, redactAll } from '../.
 
 const KEY = '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkq\nhkiG9w0BAQ==\nshort\n-----END PRIVATE KEY-----\n'
 
-describe('makeRedactor', () => {
+describe('secret redaction', () => {
   const cases: readonly [name: string, secrets: string[], text: string, expected: string][] = [
     ['hides every occurrence of a secret', ['hunter22'], 'a hunter22 b hunter22', 'a *** b ***'],
     ['hides short secrets as a whole', ['abc'], 'pass=abc', 'pass=***'],
@@ -82,7 +82,7 @@ describe('makeRedactor', () => {
   })
 })
 
-describe('maskableLines', () => {
+describe("splitting a secret for the runner's masking", () => {
   it('returns each line of a key, because runners mask one line at a time', () => {
     expect(maskableLines(KEY)).toEqual(['MIIEvQIBADANBgkq', 'hkiG9w0BAQ=='])
     expect(maskableLines(KEY.replaceAll('\n', '\r\n'))).toEqual(['MIIEvQIBADANBgkq', 'hkiG9w0BAQ=='])
@@ -94,7 +94,7 @@ describe('maskableLines', () => {
   })
 })
 
-describe('redactAll', () => {
+describe('secret redaction in structured data', () => {
   const redact = makeRedactor(['pa"ss\\<word>'])
   const redaction = { redact, redactName: redact }
 

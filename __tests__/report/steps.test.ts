@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { ofMember, withClause } from '../../src/cluster/member-sentence.js'
 import { mergeFileChanges, mergeSentences } from '../../src/report/steps.js'
 
-describe('mergeSentences', () => {
+describe('merging the log messages of several members', () => {
   it('merges members with the same sentence, and keeps the order and all other sentences', () => {
     expect(
       mergeSentences([
@@ -20,13 +20,13 @@ describe('mergeSentences', () => {
     expect(mergeSentences(sentences)).toEqual(sentences)
   })
 
-  it('merges sentences about members after a clause was added to them', () => {
+  it('still merges identical messages after advice was appended to them', () => {
     const sentences = ['a', 'b'].map((name) => withClause(ofMember(name, 'is slow'), 'check its disk'))
     expect(mergeSentences(sentences)).toEqual(['a, b: is slow; check its disk'])
   })
 })
 
-describe('mergeFileChanges', () => {
+describe('merging the file diffs of several hosts', () => {
   const of = (member: string, ...diff: readonly string[]) => ({
     member,
     path: '/etc/x',

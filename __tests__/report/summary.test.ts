@@ -29,7 +29,7 @@ describe('the heading of the summary', () => {
       '🛑 etcd deploy was cancelled: etcd-192.168.1.2 was rolled back, 1 member updated, 1 not touched',
     ],
   ]
-  it.each(cases)('describes the case "%s"', (name, line) =>
+  it.each(cases)('states the result of the run for "%s"', (name, line) =>
     expect(first(pageOf(OUTCOMES[name]!))).toBe(`## ${line}`),
   )
 
@@ -37,7 +37,7 @@ describe('the heading of the summary', () => {
     [['3.6.14', '3.6.14'], 'deploy: 3 of 3 endpoints healthy, 3 members restarted'],
     [['3.5.16', '3.5.30', '3.6.14', ''], '3.5.16 and 3.5.30 → 3.6.14, 3 of 3 endpoints healthy'],
     [['3.6.15'], '3.6.15 → 3.6.14 (downgrade), 3 of 3 endpoints healthy'],
-  ])('describes a rolling change from the versions %j', (versions, line) => {
+  ])('states the version change or the restarts if the members ran %j before', (versions, line) => {
     const before = versions.map((version) => ({ member: 'm', version, storageVersion: '', isLeader: false }))
     expect(first(pageOf({ ...rolled(3), before }))).toBe(`## ✅ etcd ${line}`)
   })

@@ -102,6 +102,9 @@ const CASES: readonly (readonly [string, readonly Phase[], Partial<EndedTurn>, s
   ['a member that was not touched', ['before-member', ['gate', { ok: false }]], { gapMs: 30 }, undefined],
 ]
 
-it.each(CASES)('turnLine describes %s', (_, phases, more, said) => {
-  expect(lineOf(phases, more)).toBe(said && `m1: ${said}`)
-})
+it.each(CASES)(
+  "the log line for one member's step of a rolling change describes %s",
+  (_, phases, more, said) => {
+    expect(lineOf(phases, more)).toBe(said && `m1: ${said}`)
+  },
+)

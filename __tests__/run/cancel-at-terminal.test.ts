@@ -27,24 +27,27 @@ it.each([
   ['SIGINT', true, false],
   ['SIGTERM', true, true],
   ['SIGINT', false, true],
-])('cancellation by %s (at a terminal: %s) has a deadline: %s', async (name, isAtTerminal, hasDeadline) => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const { events, signal, send } = watch(isAtTerminal)
-  send(name)
-  await vi.advanceTimersByTimeAsync(600_000)
-  expect([isCancelled(signal), events.includes('overdue')]).toEqual([true, hasDeadline])
-  expect(events.includes('Still stopping (the upload). Press Ctrl-C again to exit now.')).toBe(!hasDeadline)
-  send('SIGINT')
-  expect(events.slice(-2)).toEqual(['states', 'exit 130'])
-})
+])(
+  'after %s (at a terminal: %s), the run has a deadline to stop: %s',
+  async (name, isAtTerminal, hasDeadline) => {
+    vi.useFakeTimers()
+    onTestFinished(() => void vi.useRealTimers())
+    const { events, signal, send } = watch(isAtTerminal)
+    send(name)
+    await vi.advanceTimersByTimeAsync(600_000)
+    expect([isCancelled(signal), events.includes('overdue')]).toEqual([true, hasDeadline])
+    expect(events.includes('Still stopping (the upload). Press Ctrl-C again to exit now.')).toBe(!hasDeadline)
+    send('SIGINT')
+    expect(events.slice(-2)).toEqual(['states', 'exit 130'])
+  },
+)
 
 it.each([
   ['finishes the current member at a terminal', true, 'good', 10_000, { rolled: ['etcd-2'] }],
   ['rolls back a member that does not start', true, 'no-start', 10_000, { reverted: 'etcd-2' }],
   ['does not wait for a long soak', true, 'good', 600_000, { reverted: 'etcd-2' }],
   ['rolls the current member back in CI', false, 'good', 10_000, { reverted: 'etcd-2' }],
-] as const)('SIGINT %s', async (_, isAtTerminal, behaviour, soakMs, result) => {
+] as const)('on SIGINT, a rolling restart %s', async (_, isAtTerminal, behaviour, soakMs, result) => {
   const { signal, send } = watch(isAtTerminal)
   const { task, run } = setUp(['good', behaviour, 'good'])
   const desired = { health: { timeoutMs: 20_000 }, roll: { soakMs, afterMember: '' } }

@@ -26,7 +26,7 @@ const watched = (windUpMs = 60_000) => {
   return { source, exits, said, send, ...cancellation }
 }
 
-describe('watchSignals', () => {
+describe('signal handling', () => {
   it.each(['SIGINT', 'SIGTERM'] as const)(
     'the first %s aborts the run with a reason, and prints what happens next',
     (name) => {
@@ -69,7 +69,7 @@ describe('watchSignals', () => {
   })
 })
 
-describe('abortedRunFailure', () => {
+describe('the error of an aborted run', () => {
   const controller = new AbortController()
   const reason = new Cancelled('by SIGINT')
   controller.abort(reason)
@@ -171,7 +171,7 @@ describe('a run that aborts itself', () => {
   it.each([
     ['only asks for a run', RESUME, ''],
     ['needs a fix first', retryAfter('free the port'), 'free the port; '],
-  ])('has one next step if the interrupted work %s', (_, step, fix) => {
+  ])('prints a single Next line if the error of the interrupted step %s', (_, step, fix) => {
     const work = { where: 'etcd-2', what: 'etcd-2 could not be restarted', state: 'not touched: etcd-3' }
     const part = { at: 'during "Roll 3 members"', changed: true }
     const error = abortedRunFailure(AbortSignal.abort(lost), new Failure({ ...work, ...step }), part)

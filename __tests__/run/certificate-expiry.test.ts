@@ -49,7 +49,7 @@ describe('the warning about an expiring certificate', () => {
   })
 })
 
-it('warns about the expiring CA on the hosts even if ca-cert has a reissued one', () => {
+it('the expiry warning covers the CA on the hosts even if ca-cert has a reissued one', () => {
   const reissued = { ...certificates, caPem: renewed.certPem }
   expect(expiryWarning(pems(3650), reissued, now)).toMatch(
     /^The CA of the members expires in 20 days, and they do not use/,
@@ -58,7 +58,7 @@ it('warns about the expiring CA on the hosts even if ca-cert has a reissued one'
   expect(expiryWarning(pems(3650), reissued, later)).toMatch(/^The CA of the members expired at .*: run plan/)
 })
 
-describe('certificateDaysLeft', () => {
+describe("the number of days until a member's certificate expires", () => {
   const unused = makeCa({ subject: '/CN=unused', days: 2 }).certPem
   const middle = makeCa({ subject: '/CN=middle', issuer: ca, days: 50 })
   const direct = ofDays(100)
@@ -83,7 +83,7 @@ describe('certificateDaysLeft', () => {
   })
 })
 
-it('detects that etcd has not loaded a CA that is newer than its process', () => {
+it('a CA file that is newer than the etcd process counts as not loaded yet', () => {
   const [member] = pems(100)
   expect(hasUnloadedCa(member!, new Date(now.getTime() - 86_400_000))).toBe(true)
   expect(hasUnloadedCa(member!, now)).toBe(false)

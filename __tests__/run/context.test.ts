@@ -22,7 +22,7 @@ const setUp = (gaps: readonly number[] = []) => {
   return { ...rollListener(run, canary, { members: [] }), live, lines, notices, progress }
 }
 
-describe('rollListener', () => {
+describe('progress reporting during a rolling change', () => {
   it("shows the member's current phase and what it waits for, and clears that afterwards", () => {
     const { listener, live } = setUp()
     listener.began?.('etcd-2', 'join')
@@ -94,7 +94,7 @@ describe('rollListener', () => {
     ])
   })
 
-  it('logs decisions as notices', () => {
+  it('logs a decision, such as a leadership transfer, as a notice with its time', () => {
     const { listener, notices } = setUp()
     listener.decided?.('leadership transferred from a to b')
     expect(notices).toEqual([expect.stringMatching(/^leadership transferred from a to b at [\d:]{8} UTC$/)])

@@ -42,7 +42,7 @@ const digestOf = (observed: Observed, change: Partial<Desired> = {}): string => 
   return run.progress.planDigest ?? ''
 }
 
-describe('decideNextStep', () => {
+describe('planning a deploy', () => {
   it('records and prints the plan with its digest', () => {
     const { run, lines } = runOf({ mode: 'plan' })
     expect(planKind(decideNextStep(run, w.freshWorld).plan)).toBe('bootstrap')
@@ -95,7 +95,7 @@ describe('decideNextStep', () => {
   })
 })
 
-describe('decideNextStep in an upgrade across several minor versions', () => {
+describe('planning an upgrade across several minor versions', () => {
   const all = (version: string): Observed => running(version, version, version)
   const expectPlan = digestOf(all('3.4.23'))
   const first = () => {
@@ -140,7 +140,7 @@ describe('decideNextStep in an upgrade across several minor versions', () => {
   })
 })
 
-describe('decideNextStep without version and cluster-token', () => {
+describe('planning a deploy without version and cluster-token', () => {
   const unitOfBefore = w.world(
     w.hostsOf(w.bareHost, w.bareHost, w.bareHost).map((host, index) => ({
       ...host,
@@ -203,7 +203,7 @@ describe('decideNextStep without version and cluster-token', () => {
   }
 
   it.each(['', '3.6.15'])(
-    'says what the default release lacks when version "%s" creates a cluster',
+    'warns about fixes that the default release lacks when a cluster is created with version "%s"',
     (version) => {
       expect(warningsFor(version, w.freshWorld)).toEqual([
         'etcd 3.6.15 lacks fixes for security or data safety: a power failure after a defragmentation can bring the old database back; ' +
@@ -213,14 +213,14 @@ describe('decideNextStep without version and cluster-token', () => {
     },
   )
 
-  it('says what the default release lacks in the upgrade to it, but not afterwards', () => {
+  it('warns about fixes that the default release lacks in the upgrade to it, but not afterwards', () => {
     expect(warningsFor(RECOMMENDED, running('3.6.12', '3.6.12', '3.6.12'))).toHaveLength(1)
     for (const version of ['', RECOMMENDED])
       expect(warningsFor(version, running(RECOMMENDED, RECOMMENDED, RECOMMENDED))).toEqual([])
     expect(warningsFor(RECOMMENDED, running(RECOMMENDED, '3.6.12', '3.6.12'))).toEqual([])
   })
 
-  it('does not repeat a warning of the inputs, and has none for a release with all fixes', () => {
+  it('does not repeat the release warning of input validation, and gives none for a release with all fixes', () => {
     expect(warningsFor('3.6.14', w.freshWorld)).toEqual([])
     expect(warningsFor('3.6.18', w.freshWorld)).toEqual([])
     expect(warningsFor('3.7.3', w.freshWorld)).toEqual([expect.stringContaining('set version to 3.7.5')])
@@ -247,17 +247,17 @@ const look = async (first: Observed, passesAt: number, later = first) => {
   return { seen, looks }
 }
 
-describe('retryWhileBlocked', () => {
+describe("a deploy that may be blocked by an earlier run's unconfirmed change", () => {
   it.each([
     ['once if the plan is not blocked', unsettled, 1, 1],
     ['once if the plan is blocked and no change is unconfirmed', settled, 99, 1],
     ['again until the plan is no longer blocked', unsettled, 3, 3],
     ['at most four times', unsettled, 99, 4],
-  ])('observes %s', async (_, first, passesAt, looks) => {
+  ])('reads the state of the hosts %s', async (_, first, passesAt, looks) => {
     expect(await look(first, passesAt)).toEqual({ seen: first, looks })
   })
 
-  it('returns the new observation once the host has rolled the change back', async () => {
+  it('continues with the new state once the host has rolled the change back', async () => {
     expect(await look(unsettled, 99, settled)).toEqual({ seen: settled, looks: 2 })
   })
 })
@@ -266,7 +266,7 @@ const renewal = (member: string, reason: string): readonly Stage[] => [
   { kind: 'certificates', items: [{ member, reason }] },
 ]
 
-it('progressGuard allows different steps, and fails if the same step keeps repeating, even with other reasons', () => {
+it('a deploy fails instead of looping if it keeps planning the same step, even for different reasons', () => {
   const mustProgress = progressGuard()
   mustProgress(renewal('etcd-1', 'it expires in 2 days'))
   mustProgress(renewal('etcd-2', 'it expires in 2 days'))

@@ -64,10 +64,13 @@ describe('a health check with several attempts', () => {
   it.each([
     [7000, []],
     [12_000, [`recovered ${nameOf(1)}`]],
-  ])('after a change, reports a failure that is still there after %i ms as %j', (atMs, findings) => {
-    const attempts = [0, atMs].map((from) => attemptOf(from, from + 5000, verdictOn({}, downAt(1))))
-    expect(found(withAttempts(verdictOn({}), attempts, true))).toEqual(findings)
-  })
+  ])(
+    'after a change, warns only if a member was slow to recover: down until %i ms gives %j',
+    (atMs, findings) => {
+      const attempts = [0, atMs].map((from) => attemptOf(from, from + 5000, verdictOn({}, downAt(1))))
+      expect(found(withAttempts(verdictOn({}), attempts, true))).toEqual(findings)
+    },
+  )
 
   it('reports only the lasting problem if it fails', async () => {
     const { verdict } = await check([downAt(2), downAt(1)], { 'health-timeout': '1s' })
@@ -97,7 +100,7 @@ describe('max-latency', () => {
   })
 
   it.each([0, 1, 2])(
-    'reports the same members if only the first reads of member %i hit a stall',
+    'reports every slow member, even if only member %i was slow in the first reads',
     async (unlucky) => {
       const timeReads: Collector['timeReads'] = async (_, measured) =>
         readsOf(...[0, 1, 2].map((index) => (measured || index === unlucky ? 700 : 3)))
@@ -142,7 +145,7 @@ it.each([
   ['warns of a client-cert that expires within renew-before', 5, ['certificates']],
   ['accepts a client-cert that lasts longer', 60, []],
   ['accepts a client-cert that was issued for one job', 1, []],
-])('health %s', async (_, days, kinds) => {
+])('a health check %s', async (_, days, kinds) => {
   const extensions = ['basicConstraints=CA:FALSE', 'extendedKeyUsage=clientAuth']
   const { certPem, keyPem } = makeCa({ subject: '/CN=monitor', issuer: ca, extensions, days })
   const { verdict } = await check([good], {

@@ -23,7 +23,7 @@ const inspect = async (rows: readonly string[], run = healthRun({ hosts: '10.0.0
   return { commands, otherRun, isDrained: risks?.ok === true && risks.value.join().includes('drained') }
 }
 
-it('health reads the lock with the one command that inspects a host', async () => {
+it('a health check reads the run lock in the same SSH command that inspects the host', async () => {
   const { commands, otherRun } = await inspect([LOCKED])
   expect(commands).toMatchObject([{ args: expect.arrayContaining(['/run/etcd-deploy/etcd.lock']) }])
   expect(otherRun).toEqual({ operation: 'reboot' })
@@ -39,6 +39,6 @@ it.each([
   ['warns of a member whose before-member ran without after-member', [turnWith('both')], true],
   ['does not warn of a member that no hook has drained', [turnWith('after')], false],
   ['does not warn of a drained member while a run is working', [turnWith('both'), LOCKED], false],
-])('health %s', async (_, rows, isDrained) => {
+])('a health check %s', async (_, rows, isDrained) => {
   expect((await inspect(rows)).isDrained).toBe(isDrained)
 })

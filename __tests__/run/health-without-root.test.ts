@@ -83,13 +83,19 @@ it('health logs in to a host whose sshd comes back while another host answers', 
 it.each([
   ['status', ['b']],
   ['down', []],
-])('reports a host that keeps refusing SSH as %s if the connected peers are %j', async (kind, peers) => {
-  const [up, away] = [await sshServer(), await sshServer()]
-  await away.close()
-  const run = healthRun({ ...inputsFor([up, away], await metricsPort(() => peers)), 'health-timeout': '1s' })
-  await expect(health(run)).rejects.toMatchObject({ facts: { kinds: [kind] } })
-  expect(found(run)).toEqual([`${kind} etcd-10.0.0.2`])
-})
+])(
+  'a health check reports a host that keeps refusing SSH as a "%s" finding if the connected peers are %j',
+  async (kind, peers) => {
+    const [up, away] = [await sshServer(), await sshServer()]
+    await away.close()
+    const run = healthRun({
+      ...inputsFor([up, away], await metricsPort(() => peers)),
+      'health-timeout': '1s',
+    })
+    await expect(health(run)).rejects.toMatchObject({ facts: { kinds: [kind] } })
+    expect(found(run)).toEqual([`${kind} etcd-10.0.0.2`])
+  },
+)
 
 it('health does not retry a rejected login', async () => {
   const [up, rejecting] = [await sshServer(), await sshServer({ users: {} })]

@@ -19,7 +19,7 @@ it.each<[string, NonNullable<RollTask['act']>, { version: string; roll: boolean 
   ['the installed version in a restart', 'restart', { version: '', roll: true }, '3.6.15'],
   ['the running version in a defragmentation', 'defragment', { version: '', roll: true }, '3.6.14'],
   ['empty for a member that is removed', 'remove', { version: '3.6.14', roll: true }, ''],
-])('ETCD_DEPLOY_VERSION is %s', (_, act, member, version) => {
+])("a hook's ETCD_DEPLOY_VERSION is %s", (_, act, member, version) => {
   const task = { act, members: [{ name, votes: true, ...member }], clusterId: '', minorUpgrade: false }
   expect(turnVariables(name, { observed, task, unfinished: new Map() }).version).toBe(version)
 })
@@ -27,7 +27,7 @@ it.each<[string, NonNullable<RollTask['act']>, { version: string; roll: boolean 
 it.each([
   ["the earlier run's step if only the hook is left", false, 'reboot'],
   ['the current step if the member is processed again', true, 'defrag'],
-])('ETCD_DEPLOY_STEP is %s', (_, roll, step) => {
+])("a hook's ETCD_DEPLOY_STEP is %s", (_, roll, step) => {
   const members = [{ name, votes: true, version: '', roll }]
   const task: RollTask = { act: 'defragment', members, clusterId: '', minorUpgrade: false }
   const turn = { member: name, act: 'reboot', needsSoak: true, needsHook: true, mayBeDrained: true } as const

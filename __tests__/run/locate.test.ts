@@ -80,7 +80,7 @@ describe('locating bin-dir and ca-dir for a read-only operation', () => {
     )
   })
 
-  it('searches the hosts if the unit is not ours, unless the inputs point to the files', async () => {
+  it('searches the hosts if etcd-deploy did not write the unit, unless the inputs point to the files', async () => {
     for (const text of ['[Service]\n', unit.replaceAll('etcd-key.pem', 'server.key')]) {
       writeFileSync(unitFile, text)
       await expect(found({})).rejects.toThrow('Find the members')

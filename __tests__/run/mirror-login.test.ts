@@ -18,7 +18,7 @@ const BASIC = btoa('ci:hunter/22^')
 
 const readMirror = (url: string) => readWith({ ...deploy, 'download-base-url': url })
 
-it('a run downloads SHA256SUMS and the archive with the login, and logs no part of it', () =>
+it("a run downloads SHA256SUMS and the archive with the mirror's credentials, and logs no part of them", () =>
   withFolder((folder) => {
     const made = makeArchive(folder)
     const guarded: Handler = ({ headers, url = '' }, response) =>
@@ -37,7 +37,7 @@ it('a run downloads SHA256SUMS and the archive with the login, and logs no part 
     })
   }))
 
-it("the request, and so reports and plan digests, are the same with and without the mirror's login", () => {
+it("the mirror's credentials do not affect the desired state, on which reports and plan digests are based", () => {
   expect(readMirror(WITH_LOGIN).desired).toEqual(readMirror('https://mirror.example.com/etcd').desired)
   expect(JSON.stringify(readMirror(WITH_LOGIN))).not.toContain('hunter')
 })
@@ -46,7 +46,7 @@ it.each([
   [WITH_LOGIN, ['hunter%2F22^', 'hunter%2F22%5E', 'hunter/22^', BASIC]],
   ['https://only-a-token@mirror.example.com', ['only-a-token']],
   ['https://ci:hunter/22@mirror.example.com', ['hunter/22']],
-])('the login in %s is masked in each spelling', (url, spellings) => {
+])('the credentials in the mirror URL %s are masked in every encoding', (url, spellings) => {
   const redact = makeRedactor(secretTexts(inputReaderFor({ 'download-base-url': url })))
   expect(spellings.map(redact)).toEqual(spellings.map(() => '***'))
   expect(redact('ci mirror.example.com')).toBe('ci mirror.example.com')

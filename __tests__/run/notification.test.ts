@@ -44,7 +44,7 @@ describe('the subject of a notification', () => {
     [{ notify: 'comment', operation: 'deploy' }, undefined],
     [{ notify: 'issue', operation: 'health', 'github-token': '' }, undefined],
     [{ operation: 'health' }, undefined],
-  ])('for %j is %s', (texts, expected) => {
+  ])('for the inputs %j is "%s"', (texts, expected) => {
     expect(notificationOf(given(texts), outcome())?.subjects[0]).toBe(expected)
   })
 
@@ -65,7 +65,7 @@ describe('the subject of a notification', () => {
     expect(withoutFile({ cluster })).toEqual([expect.stringMatching(/^cluster-[0-9a-f]{12}$/)])
   })
 
-  it('includes the name of a run that could not read the file, so that a recovery closes its issue', () => {
+  it('also matches the issue of a run that could not read the cluster file, so that a recovery closes it', () => {
     const texts = { cluster: '', config: 'etcd-clusters.yml' }
     expect(clusterNames(given(texts))).toEqual([
       'production',
@@ -74,7 +74,7 @@ describe('the subject of a notification', () => {
   })
 })
 
-describe('the problem in an issue', () => {
+describe('the problem that an alert issue reports', () => {
   it('keeps its fingerprint when only a message changes or a backup runs', () => {
     const checks = [
       failedCheck(),

@@ -8,12 +8,12 @@ it.each([
     'refuses the login',
     'the cluster denies access to this action',
   ],
-])('clusterLines describes a member that fails with "%s"', (reason, verb, last) =>
+])('the log tells an unreachable member from a denied login if etcd fails with "%s"', (reason, verb, last) =>
   expect(clusterLines({ cluster: undefined, silent: [{ member: 'a', reason }] })).toEqual([
     `a: its etcd ${verb}: ${reason}`,
     last,
   ]),
 )
 
-it('clusterLines reports no failure on hosts where no member runs', () =>
+it('the log says "no running cluster was found", without an error, if no host runs a member', () =>
   expect(clusterLines({ cluster: undefined })).toEqual(['no running cluster was found']))

@@ -78,7 +78,7 @@ const BAD_FILES: readonly (readonly [string, Uint8Array | string, string])[] = [
   ['an error page', '<?xml version="1.0"?><Error/>', 'probably an error page'],
 ]
 
-describe('a snapshot file on the runner', async () => {
+describe('a snapshot file on the runner that is given to a restore', async () => {
   const keys = { 'snapshot-identity': `# created: today\r\n${HYBRID_KEY}\r\n${KEY}\r\n` }
 
   it.each([
@@ -146,7 +146,7 @@ describe('a snapshot file on the runner', async () => {
   })
 })
 
-describe.each(SHELLS)('a snapshot source on hosts, using $name', ({ argv }) => {
+describe.each(SHELLS)('a restore from a snapshot on the hosts, using $name', ({ argv }) => {
   const sessions = ['a', 'b', 'c'].map((member) => ({ ...localSession(argv), member }))
   const open = async (from: string, context: SourceContext = { clusterId: 'c1' }, more: Texts = {}) =>
     (await prepare(from, more))(sessions.slice(0, 1), context)
@@ -205,7 +205,7 @@ describe.each(SHELLS)('a snapshot source on hosts, using $name', ({ argv }) => {
   })
 
   it.each(['the runner', 'a host'])(
-    'copies from %s, and repeats only the copies that are wrong',
+    'copies the snapshot from %s, and on a retry replaces only the damaged copies',
     async (origin) => {
       const path = store(nameOf(1), BIG)
       const source = await open(origin === 'a host' ? 'latest' : path)

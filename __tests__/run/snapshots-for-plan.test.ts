@@ -8,7 +8,7 @@ import { ownFolder } from '../host/private-directory.js'
 import * as w from '../plan/world.js'
 
 it.skipIf(process.getuid?.() !== 0)(
-  'a deploy treats only the snapshots of its earlier steps as in use',
+  'a deploy marks only the snapshots that the same run took as in use',
   async () => {
     const [session, dir] = [localSession(), ownFolder('own-snapshots-')]
     onTestFinished(() => rmSync(dir, { recursive: true }))

@@ -44,7 +44,7 @@ it.each<[string, Operation, Work, string]>([
   ],
   ['a restart has begun', 'restart', begun('restart'), 'plan-restart'],
   ['a defragmentation has begun', 'defrag', begun('defragment'), 'plan-defrag'],
-])('advises a new plan after %s', (_, operation, work, plan) => {
+])('a failed run with expect-plan advises a new plan after %s', (_, operation, work, plan) => {
   const { next, command } = failedRun(operation, work)
   expect(next).toContain(`needs a new expect-plan: run the ${plan} operation`)
   expect(command).toBe(`etcd-deploy ${plan} prod`)
@@ -60,28 +60,28 @@ it.each<[string, Operation, Work]>([
   ],
   ['a rollback of the first member', 'deploy', FIRST_ROLLED_BACK],
   ['an interrupted restore', 'restore', begun('restore-set-aside')],
-])('keeps the digest after %s', (_, operation, work) => {
+])('a failed run advises a retry with the same expect-plan digest after %s', (_, operation, work) => {
   expect(failedRun(operation, work)).toMatchObject({
     next: RESUME.next,
     command: `etcd-deploy ${operation} prod --expect-plan ab`,
   })
 })
 
-it('plans with the advised inputs', () => {
+it('the plan command that a failed run with expect-plan suggests includes the advised inputs', () => {
   expect(failedRun('deploy', FIRST_UPDATED, { advice: [{ set: { prune: 'true' } }] })).toMatchObject({
     advice: [runOf('plan', { prune: 'true' })],
     command: 'etcd-deploy plan prod --prune',
   })
 })
 
-it('keeps the command of another operation, and adds none where the advice rules one out', () => {
+it('a failed run with expect-plan suggests no plan command if its error asks for another command, or for none', () => {
   const commandOf = (nextRun: FailureFacts['nextRun']) =>
     failedRun('deploy', FIRST_UPDATED, { next: 'check it', nextRun }).command
   expect(commandOf(runOf('diagnose'))).toBe('etcd-deploy diagnose prod')
   expect(commandOf(null)).toBeUndefined()
 })
 
-it('does not advise a new plan twice', () => {
+it('a failed run with expect-plan does not advise a new plan twice', () => {
   const again = planAgain('deploy')
   expect(failedRun('deploy', FIRST_UPDATED, { ...again, kinds: [PLAN_NOT_APPROVED] }).next).toBe(again.next)
 })

@@ -13,6 +13,6 @@ it.each([
   ],
   ['may be queued after a boot', false, 'ActiveState=inactive UnitFileState=enabled'],
   ['is restarting', false, 'ActiveState=activating SubState=auto-restart InactiveEnterTimestamp=today'],
-])('a service that %s stays stopped: %s', (_, stays, properties) =>
+])('a systemd service that %s is expected to stay stopped: %s', (_, stays, properties) =>
   expect(staysStopped(parseServiceState(properties.split(' ')))).toBe(stays),
 )
