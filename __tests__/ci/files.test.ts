@@ -98,7 +98,7 @@ describe('the dotenv file for a shell', () => {
     ['JSON', { members: '[{"a":1}]' }, `ETCD_DEPLOY_OUTPUT_MEMBERS='[{"a":1}]'\n`],
     ['quotes', { failure: "it's" }, `ETCD_DEPLOY_OUTPUT_FAILURE='it'\\''s'\n`],
     ['several lines as one', { failure: 'a:\n- b\r\n- c\n' }, `ETCD_DEPLOY_OUTPUT_FAILURE='a: - b - c'\n`],
-  ])('encodes %s', (_, outputs, text) => {
+  ])('writes %s in shell syntax', (_, outputs, text) => {
     expect(textOf(outputs)).toBe(text)
   })
 
@@ -151,7 +151,7 @@ describe('the dotenv file for GitLab', () => {
     expect(formatDotenv(outputs, SHELL).leftOut).toEqual([])
   })
 
-  it.each(['[]', 'null'])('gives up no other value for remaining=%s', (remaining) => {
+  it.each(['[]', 'null'])('drops no other output to make room for remaining=%s', (remaining) => {
     const others = Array.from({ length: 20 }, (_, index) => [`output-${index}`, 'a value'] as const)
     expect(formatDotenv(new Map([...others, ['remaining', remaining]]), GITLAB).leftOut).toEqual([])
   })
@@ -191,9 +191,12 @@ describe('the dotenv file for GitLab', () => {
   })
 })
 
-it.each(['[]', '[{}]'])('findings=%s displaces no other output on GitLab', (findings) => {
-  const others = Array.from({ length: 20 }, (_, at) => [`other-output-${at}`, 'a long value'] as const)
-  expect(formatDotenv(new Map([...others, ['findings', findings]]), GITLAB).text).toBe(
-    formatDotenv(new Map(others), GITLAB).text,
-  )
-})
+it.each(['[]', '[{}]'])(
+  "the output findings=%s displaces no other output from GitLab's dotenv file",
+  (findings) => {
+    const others = Array.from({ length: 20 }, (_, at) => [`other-output-${at}`, 'a long value'] as const)
+    expect(formatDotenv(new Map([...others, ['findings', findings]]), GITLAB).text).toBe(
+      formatDotenv(new Map(others), GITLAB).text,
+    )
+  },
+)

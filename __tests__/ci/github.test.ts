@@ -38,20 +38,20 @@ const verbs: readonly [verb: string, say: () => unknown, command: string][] = [
   ['group', () => ci.group('hunter22', () => Promise.resolve()), '::group::***\n::endgroup::\n'],
 ]
 it.each(verbs)(
-  '%s prints the expected workflow command, with secrets redacted from the log',
+  'on GitHub, %s prints the expected workflow command, with secrets redacted from the log',
   async (_, say, command) => {
     await say()
     expect(written).toBe(command)
   },
 )
 
-it('prints no debug line unless the runner enables debugging', () => {
+it('the GitHub log has no debug line unless the runner enables debugging', () => {
   vi.stubEnv('RUNNER_DEBUG', '')
   ci.debug('routine')
   expect(written).toBe('')
 })
 
-it('truncates long annotations, and prints the full text in the log', () => {
+it('a long GitHub annotation is truncated, and its full text is printed in the log', () => {
   for (const say of [ci.notice, ci.warning, ci.fail]) say('x'.repeat(9000))
   const lines = written.trim().split('\n')
   for (const line of lines.filter((one) => one.startsWith('::'))) expect(line.length).toBeLessThan(3600)
@@ -68,7 +68,7 @@ it.each([
   ['a ##\u200b[error]b', 'a ##{U+200B}[error]b'],
   ['\u001b[2K\u0085::error::', '{U+001B}[2K{U+0085}::error::'],
   ['etcd::a :: b ## [c]', 'etcd::a :: b ## [c]'],
-])('escapes %j so that it is not a workflow command', (line, shown) => {
+])('the GitHub log escapes %j so that it is not a workflow command', (line, shown) => {
   ci.info(line)
   ci.progress(line)
   expect(written).toBe(`${shown}\n${shown}\n`)
@@ -78,7 +78,7 @@ it.each([
 const obeyed = (log: string): readonly string[] =>
   log.split(/\r\n|\r|\n/).filter((line) => /^\s*::[\w-]+.*::/.test(line) || /##\w*\[/.test(line))
 
-it('does not let text from a host disable later masking with stop-commands', async () => {
+it("text from a host cannot disable GitHub's secret masking with stop-commands", async () => {
   const host =
     'member\r::stop-commands::never\n::stop-commands::never\n##[stop-commands]never\u2028::stop-commands::x'
   for (const say of [ci.info, ci.progress]) say(host)
@@ -87,7 +87,7 @@ it('does not let text from a host disable later masking with stop-commands', asy
   expect(obeyed(written).map((line) => line.split('::')[1])).toEqual(['group', 'endgroup', 'add-mask'])
 })
 
-it('savedState returns the state that the main step saved', () => {
+it('the post step can read the state that the main step saved', () => {
   vi.stubEnv('STATE_at', 'during "Plan"')
   expect([savedState('at'), savedState('partial')]).toEqual(['during "Plan"', ''])
 })

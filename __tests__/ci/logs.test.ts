@@ -120,7 +120,7 @@ describe('control sequences and CI commands in text from a host', () => {
   })
 })
 
-describe('throttleLines', () => {
+describe('throttling progress lines', () => {
   it('passes on the first line and then one every ten seconds', () => {
     let at = 0
     const written: string[] = []

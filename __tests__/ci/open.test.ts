@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openCi } from '../../src/ci/open.js'
 import type { Ci, System } from '../../src/ci/port.js'
 
-describe('openCi', () => {
+describe('the log and output adapter for the detected CI system', () => {
   let folder: string
   let written: string
   beforeEach(async () => {
@@ -73,7 +73,7 @@ describe('openCi', () => {
     [{}, ''],
     [{ ETCD_DEPLOY_DEBUG: 'true' }, 'debug: deep\n'],
     [{ CI_DEBUG_TRACE: 'true' }, 'debug: deep\n'],
-  ])('with %j prints "%s" for a debug line', async (env, log) => {
+  ])('with the environment %j prints "%s" for a debug message', async (env, log) => {
     const ci = await open('gitlab', env)
     ci.debug('deep')
     expect(written).toBe(log)

@@ -11,6 +11,6 @@ const cases: readonly [name: string, env: Record<string, string>, system: System
   ['Jenkins', { JENKINS_URL: 'https://jenkins.test', BUILD_URL: 'https://jenkins.test/1' }, 'command-line'],
   ['a plain shell', {}, 'command-line'],
 ]
-it.each(cases)('detectSystem recognizes %s by its environment', (_, env, system) => {
+it.each(cases)('the CI system %s is detected from its environment variables', (_, env, system) => {
   expect(detectSystem(env)).toBe(system)
 })

@@ -84,7 +84,7 @@ describe('flag parsing', () => {
   })
 })
 
-describe('command-line errors', () => {
+describe('the argument parser', () => {
   const STRAY = 'has an unexpected argument'
   it.each([
     [['status', '-d', 'staging'], '-d is not an option; use --help to list the options'],
@@ -114,12 +114,12 @@ describe('command-line errors', () => {
     ],
     [['plan', '--operation=deploy'], '--operation is not plan, the operation in the first argument'],
     [['--no-canary=true'], '--no-canary takes no value: it means that canary is false'],
-  ])('reports %j', (words, fault) => {
+  ])('rejects %j with one specific error', (words, fault) => {
     expect(faultsOf(...words)).toEqual([fault])
   })
 })
 
-describe('the requested subcommand and CLI options', () => {
+describe("parsing the subcommand and the CLI's own options", () => {
   it.each([
     [['--help'], 'help', ''],
     [['--hosts', 'a', '-h'], 'help', ''],
@@ -143,7 +143,7 @@ describe('the requested subcommand and CLI options', () => {
     [['plann', '--hosts', 'a'], 'unknown', 'plan'],
     [['hunter22'], 'unknown', ''],
     [[''], 'unknown', ''],
-  ])('for %j are %s %s', (words, asksFor, about) => {
+  ])('reads %j as the request "%s" with the argument "%s"', (words, asksFor, about) => {
     expect(parseProgramArguments(words)).toMatchObject({ asksFor, about })
   })
 
@@ -152,7 +152,7 @@ describe('the requested subcommand and CLI options', () => {
     [['deploy', '--yes'], { yes: true }],
     [['plan', '--json', '--exit-code', '--results-dir=/r'], { json: true, exitCode: true, resultsDir: '/r' }],
     [['plan', '--json=false'], { json: false }],
-  ])('are read from %j', (words, asked) => {
+  ])('reads options such as --json and --yes from %j without treating them as inputs', (words, asked) => {
     expect(parseProgramArguments(words)).toMatchObject(asked)
     expect([...parseProgramArguments(words).flags.keys()]).toEqual(['operation'])
   })
@@ -180,7 +180,7 @@ it.each([
   [['--exit-code=True'], { exitCode: true, faults: [] }],
   [['--json=False'], { json: false, faults: [] }],
   [['--json=yes'], { faults: [{ word: '--json' }] }],
-])('the value of a boolean CLI option is used or rejected: %j', (words, read) =>
+])('a boolean CLI option accepts true and false in any case, and rejects other values: %j', (words, read) =>
   expect(parseProgramArguments(['plan', ...words])).toMatchObject(read),
 )
 

@@ -50,5 +50,7 @@ describe.each(['shopt -s hostcomplete', 'shopt -u hostcomplete'])('bash completi
     ['deploy --soak rep\t', ['deploy', '--soak', 'rep']],
     ['backup --snapshot-verify re\t', ['backup', '--snapshot-verify', 'restore']],
     ['backup --snapshot-verify=d\t', ['backup', '--snapshot-verify=digest']],
-  ])('completes %j', (keys, expected) => expect(argumentsAfterTyping(setting, keys)).toEqual(expected))
+  ])('completes the keystrokes %j to the expected arguments', (keys, expected) =>
+    expect(argumentsAfterTyping(setting, keys)).toEqual(expected),
+  )
 })

@@ -92,7 +92,7 @@ describe('the help text', () => {
   })
 })
 
-describe('answerWithoutRun', () => {
+describe('the CLI, before it starts an operation,', () => {
   it('prints the usage and exits with 2 if there are no arguments', () => {
     const { text, code } = tell([])
     expect(code).toBe(2)
@@ -100,7 +100,7 @@ describe('answerWithoutRun', () => {
   })
 
   it.each([[{ ETCD_DEPLOY_HOSTS: 'a' }], [{ INPUT_HOSTS: 'a' }]])(
-    'prints nothing if inputs are set by %j',
+    'prints no usage if inputs are set by the variables %j',
     (env) => {
       expect(tell([], env)).toEqual({ text: '', code: 0 })
     },
@@ -125,7 +125,7 @@ describe('answerWithoutRun', () => {
     expect(tell(words, env)).toEqual({ code: 0, text: '' })
   })
 
-  it('prints nothing in CI', () => {
+  it('prints no usage in CI', () => {
     expect(tell([], {}, false)).toEqual({ text: '', code: 0 })
   })
 
@@ -152,7 +152,7 @@ describe('answerWithoutRun', () => {
     [['hunter22', '--hosts', 'a'], 'Unknown subcommand', 'For a list, run: etcd-deploy --help'],
     [['completion'], 'Missing or unsupported shell', 'Run: etcd-deploy completion bash|zsh|fish'],
     [['completion', 'csh'], 'Missing or unsupported shell', 'Run: etcd-deploy completion bash|zsh|fish'],
-  ])('reports an error for %j', (words, what, next) => {
+  ])('exits with 2 and a hint for the unknown or incomplete subcommand %j', (words, what, next) => {
     expect(tell(words)).toEqual({ text: `Error: ${what}.\n  Next:  ${next}\n`, code: 2 })
   })
 

@@ -26,19 +26,19 @@ const inputs = (recipients: string) => ({
 it.each([
   ['p256tag', TAG],
   ['mlkem768p256tag', HYBRID_TAG],
-])('encrypts to the key of a hardware token: %s', async (stanza, recipient) => {
+])('a snapshot can be encrypted to the age key of a hardware token: %s', async (stanza, recipient) => {
   const { encryptTo } = readWith(inputs(recipient)).desired.snapshot
   const file = await text(await encryptStream(encryptTo, new Blob(['the snapshot']).stream()))
   expect(file).toMatch(new RegExp(`^age-encryption.org/v1\\n-> ${stanza} `))
   expect(file).not.toContain('the snapshot')
 })
 
-it('treats a hybrid age1tag recipient as post-quantum, and a plain one as classic', () => {
+it('a hybrid age1tag recipient counts as post-quantum, and a plain one as classic', () => {
   expect(problemsIn(inputs(`${HYBRID}\n${HYBRID_TAG}`))).toEqual([])
   expect(problemsIn(inputs(`${TAG}\n${HYBRID_TAG}`))).toEqual([expect.stringContaining('mixes post-quantum')])
 })
 
-it('rejects an age1tag recipient of the wrong length', () => {
+it('an age1tag recipient of the wrong length is rejected', () => {
   const short = encode('age1tag', token.getPublicKey(null, 'compressed').subarray(1))
   expect(problemsIn(inputs(short))).toEqual([expect.stringContaining('is not an age recipient')])
 })

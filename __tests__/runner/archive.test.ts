@@ -288,7 +288,7 @@ describe('a local release archive', () => {
   )
 })
 
-describe('withPartialFile', () => {
+describe('writing to the download cache', () => {
   it('stores a file under its digest only once it is complete', () =>
     withFolder(async (cacheDir) => {
       const digest = sha256('text')
@@ -323,7 +323,7 @@ describe('withPartialFile', () => {
     }))
 })
 
-it('findCached deletes a cached file that does not match its digest', () =>
+it('a cached download that does not match its digest is deleted', () =>
   withFolder(async (cacheDir) => {
     const digest = sha256('text')
     mkdirSync(join(cacheDir, digest))

@@ -78,7 +78,7 @@ it.each([
   ],
   ['EAI_AGAIN', 'getaddrinfo EAI_AGAIN mirror', 'is retried'],
   ['ECONNRESET', 'tunneling socket could not be established, cause=connect ECONNREFUSED', 'is retried'],
-])('the download error %s (%s) leads to "%s"', (code, message, advice) => {
+])('the download error %s (%s) is retried or ends with advice: "%s"', (code, message, advice) => {
   const route = { host: 'mirror', login: 'none', proxy: { name: 'the proxy p', isHttp: true } } as const
   const explained = explainPermanentError(Object.assign(new Error(message), { code }), route)
   expect(explained?.next ?? 'is retried').toContain(advice)

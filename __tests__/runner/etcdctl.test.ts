@@ -19,7 +19,7 @@ const withProgram = <T>(script: string, work: (program: string) => Promise<T>): 
     return work(program)
   })
 
-describe('runEtcdctlHere', () => {
+describe('running etcdctl on the runner', () => {
   it('returns the exit code, stdout and stderr separately, and passes arguments unchanged', () =>
     withProgram('echo "out $2"; echo err >&2; exit 1', async (program) =>
       expect(await runEtcdctlHere([program, 'endpoint', 'a "b" $c\n*'], 20_000)).toEqual({
@@ -103,10 +103,10 @@ describe('runEtcdctlHere', () => {
     }))
 })
 
-it('childEnvironment omits unset variables', () =>
+it('the environment of a child process omits unset variables', () =>
   expect(childEnvironment({ PATH: '/bin', LANG: '', ETCDCTL_KEY: 'x' })).toEqual({ PATH: '/bin', LANG: '' }))
 
-describe('programOnPath', () => {
+describe('searching PATH for a binary', () => {
   it('returns the absolute path of the first executable match', () =>
     withFolder(async (folder) => {
       for (const name of ['text', 'folder', 'program', 'later']) mkdirSync(join(folder, name))
@@ -128,7 +128,7 @@ describe('programOnPath', () => {
   )
 })
 
-describe('whyNoEtcdctl', () => {
+describe('the check that etcdctl works on the runner', () => {
   it.each([
     ['accepts an etcdctl that prints its version', '#!/bin/sh\necho "etcdctl version: 3.5.30"', undefined],
     [
@@ -154,7 +154,7 @@ describe('whyNoEtcdctl', () => {
   )
 })
 
-describe('etcdctlFromArchive', () => {
+describe('getting etcdctl from a release archive', () => {
   it('extracts only etcdctl, and does so every time, so that a modified cached copy never runs', () =>
     withFolder(async (folder) => {
       const archive = makeArchive(folder)
@@ -201,7 +201,7 @@ describe('etcdctlFromArchive', () => {
 const put = (folder: string, name: string, mode = 0o755): void =>
   writeFileSync(join(folder, name), '#!/bin/sh\n', { mode })
 
-describe('requireTools', () => {
+describe('the check for required tools on the runner', () => {
   it('passes if all tools exist in any PATH directory', () =>
     withFolder(async (folder) => {
       for (const name of ['a', 'b']) mkdirSync(join(folder, name))

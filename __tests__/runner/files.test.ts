@@ -26,7 +26,7 @@ afterEach(() => rm(own, { recursive: true, force: true }))
 const FILES = { 'client.key': 'secret\n', 'client.crt': 'public\n' }
 const modeOf = async (path: string): Promise<string> => ((await stat(path)).mode & 0o777).toString(8)
 
-describe('writePrivately', () => {
+describe('writing private files on the runner', () => {
   it('creates a private directory and files regardless of the umask, and replaces older files', async () => {
     const before = process.umask(0)
     try {
@@ -70,7 +70,7 @@ describe('writePrivately', () => {
   })
 })
 
-it('encrypts to every supported recipient type, and each recipient can decrypt', async () => {
+it('age encryption works for X25519 and hybrid recipients, and each recipient can decrypt', async () => {
   const identities = [await generateX25519Identity(), await generateHybridIdentity()]
   const recipients = await Promise.all(identities.map(identityToRecipient))
   for (const value of recipients) expect(parseAgeRecipient(value)).toEqual({ ok: true, value })
@@ -99,7 +99,7 @@ const namesIn = (folder: string, path: string): string[] => {
   return existsSync(folder) ? readdirSync(folder).filter(isSame) : []
 }
 
-describe.runIf(process.platform === 'linux')('withSecretFile', () => {
+describe.runIf(process.platform === 'linux')('passing a secret as a temporary file', () => {
   it('provides a path that child processes can read repeatedly', () =>
     withFolder(async (folder) => {
       const read = await withSecretFile(SECRET, folder, async (path) => {

@@ -40,7 +40,7 @@ it("a command that calls an external service gets that tool's credentials, but n
   expect(safeEnvironment(env)).toEqual({ PATH: '/bin' })
 })
 
-describe('runHook', () => {
+describe('a hook command', () => {
   let folder: string
   let lines: string[]
 
@@ -94,20 +94,25 @@ describe('runHook', () => {
     ['a failed command in a pipeline', '(echo gone >&2; exit 3) | cat', 'it ended with exit status 3: gone;'],
     ['a signal', 'kill -KILL $$', 'it was ended by SIGKILL;'],
     ['an unknown command', 'no-such-command-here', 'it ended with exit status 127: '],
-  ])('fails on %s, and reports the hook, the member and the last output line', async (_, command, why) => {
-    const error: unknown = await runHook(command, hook()).catch((caught: unknown) => caught)
-    expect(error).toBeInstanceOf(Failure)
-    expect((error as Failure).message.startsWith(`etcd-1: the hook before-member failed: ${why}`)).toBe(true)
-    expect(lines.join('\n')).not.toContain('| on')
-  })
+  ])(
+    'fails on %s, with an error that has the hook, the member and the last output line',
+    async (_, command, why) => {
+      const error: unknown = await runHook(command, hook()).catch((caught: unknown) => caught)
+      expect(error).toBeInstanceOf(Failure)
+      expect((error as Failure).message.startsWith(`etcd-1: the hook before-member failed: ${why}`)).toBe(
+        true,
+      )
+      expect(lines.join('\n')).not.toContain('| on')
+    },
+  )
 
-  it("does not wait for the hook's background processes", async () => {
+  it('ends without waiting for its background processes', async () => {
     await runHook('sleep 30 & echo $! >pid; echo up', hook())
     expect(lines).toEqual(['before-member etcd-1 | up'])
     process.kill(Number(await readFile(join(folder, 'pid'), 'utf8')))
   })
 
-  it('terminates a timed-out hook and all its children, even those that ignore SIGTERM', async () => {
+  it('is terminated on timeout with all its children, even those that ignore SIGTERM', async () => {
     const command =
       '(trap "" TERM; echo $BASHPID >deaf; while :; do sleep 0.1; done) & sleep 60 & echo $! >quiet; echo waiting; wait'
     await expect(runHook(command, hook({ timeoutMs: 3000 }))).rejects.toThrow(
@@ -119,7 +124,7 @@ describe('runHook', () => {
     )
   })
 
-  it('terminates the hook and its children when the run is cancelled, and starts no further hook', async () => {
+  it('is terminated with its children when the run is cancelled, and no further hook starts', async () => {
     const controller = new AbortController()
     const reason = new Failure({ what: 'the run was cancelled' })
     const running = runHook('sleep 60 & echo $! >pid; echo up; wait', hook({ signal: controller.signal }))
@@ -131,7 +136,7 @@ describe('runHook', () => {
     await expect(readFile(join(folder, 'started'))).rejects.toThrow()
   })
 
-  it('prefixes output, so that a hook cannot issue workflow commands', async () => {
+  it('has its output prefixed, so that it cannot issue workflow commands', async () => {
     await runHook('echo "::set-env name=A::b"', hook())
     expect(lines).toEqual(['before-member etcd-1 | ::set-env name=A::b'])
   })
@@ -148,7 +153,7 @@ describe('runHook', () => {
     ).rejects.toThrow('exit status 1')
   })
 
-  it('reports a missing workspace directory', async () => {
+  it('fails with an explanation if the workspace directory is missing', async () => {
     await writeFile(join(folder, 'file'), '')
     const env = { PATH: process.env['PATH'], GITHUB_WORKSPACE: join(folder, 'none') }
     await expect(runHook('true', hook({ env }))).rejects.toThrow(
@@ -157,8 +162,8 @@ describe('runHook', () => {
   })
 })
 
-describe('hookEnvironment', () => {
-  it("passes on the job's context, but nothing that could be a secret", () => {
+describe('the environment of a hook', () => {
+  it("has the job's context, but nothing that could be a secret", () => {
     const secret = 's3cret'
     const env = {
       PATH: '/bin',

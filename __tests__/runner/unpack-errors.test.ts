@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { explainUnpackError } from '../../src/runner/unpack-errors.js'
 
 it.each(['age', 'gzip', 'zlib', 'xz', 'zstd', 'tar', 'zip'] as const)(
-  'reports neither a bug nor an unknown error as a damaged %s file',
+  'a bug or an unknown error while unpacking a %s file is not blamed on the file',
   (packing) => {
     for (const [error, why] of [
       [new TypeError('signature is undefined'), 'a bug in etcd-deploy (TypeError: signature is undefined)'],

@@ -13,7 +13,7 @@ const STREAM = Buffer.from(
   'hex',
 )
 
-it('finds every frame header, wherever the chunks end', () => {
+it('the zstd scanner finds every frame header, however the stream is split into chunks', () => {
   for (let size = 1; size <= STREAM.length; size++) {
     const frames: ZstdFrame[] = []
     const scan = zstdFrameScanner((frame) => frames.push(frame))
