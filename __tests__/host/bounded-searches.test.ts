@@ -93,6 +93,6 @@ it.each([
   ['7F000001:094B', 's390x', '127.0.0.1'],
   ['000000FD000000000000000003000000:094B', 'aarch64', 'fd00::3'],
   [`${'0'.repeat(32)}:094B`, 'x86_64', '::'],
-])('decodes the socket address %s on %s as %s', (text, machine, address) =>
+])("the kernel's socket address %s on %s is decoded as %s", (text, machine, address) =>
   expect(decodeSocket(text, machine)).toEqual({ address, port: 2379 }),
 )

@@ -23,84 +23,90 @@ echo starting
 exec '${process.execPath}' -e 'require("net").createServer().listen(process.argv[1], "127.0.0.1")' "$port"`
 
 // Only root can change the key's owner to another user.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('tryKeyAndCertificate under $name', ({ argv }) => {
-  const judged = (caDir = '/nowhere', withKey = true) => {
-    const parts = { caPem: 'ca\n', certificatePem: 'certificate\n' }
-    return tryKeyAndCertificate(
-      siteOf(localSession(argv, { ...process.env, ETCD_NAME: 'x' }), { serviceUser: 'daemon', caDir }),
-      {
-        etcd: join(folder, 'etcd'),
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
+  'testing a key and certificate with a temporary etcd under $name',
+  ({ argv }) => {
+    const judged = (caDir = '/nowhere', withKey = true) => {
+      const parts = { caPem: 'ca\n', certificatePem: 'certificate\n' }
+      return tryKeyAndCertificate(
+        siteOf(localSession(argv, { ...process.env, ETCD_NAME: 'x' }), { serviceUser: 'daemon', caDir }),
+        {
+          etcd: join(folder, 'etcd'),
 
-        ...parts,
-        ...(withKey ? { privateKeyPem: () => 'secret key\n' } : {}),
-      },
-      join(folder, 'scratch'),
-    )
-  }
-  const left = (): boolean => existsSync(join(folder, 'scratch'))
+          ...parts,
+          ...(withKey ? { privateKeyPem: () => 'secret key\n' } : {}),
+        },
+        join(folder, 'scratch'),
+      )
+    }
+    const left = (): boolean => existsSync(join(folder, 'scratch'))
 
-  it('starts etcd as the service user, with a key that only that user can read, and cleans up', async () => {
-    mkdirSync(join(folder, 'seen'), { mode: 0o777 })
-    chmodSync(join(folder, 'seen'), 0o777)
-    const seen = join(folder, 'seen', 'words')
-    program(
-      'etcd',
-      `stat -c '%U %a' "$PWD/etcd-key.pem" "$PWD" >${seen}; id -un >>${seen}; echo "[\${ETCD_NAME-}]" >>${seen}\n${LISTEN}`,
-    )
-    program(
-      'etcdctl',
-      'for flag; do case $flag in --key=*) cat "${flag#*=}" >/dev/null || exit 1 ;; esac; done',
-    )
-    expect(await judged()).toEqual({ kind: 'accepted' })
-    expect(readFileSync(seen, 'utf8')).toBe('daemon 600\nroot 711\ndaemon\n[]\n')
-    expect(left()).toBe(false)
-  })
-
-  it('returns the error output if the TLS client is rejected', async () => {
-    program('etcd', LISTEN)
-    program('etcdctl', 'echo x509: certificate has expired >&2; exit 1')
-    expect(await judged()).toMatchObject({
-      kind: 'refused',
-      said: expect.stringContaining('x509: certificate'),
+    it('starts etcd as the service user, with a key that only that user can read, and cleans up', async () => {
+      mkdirSync(join(folder, 'seen'), { mode: 0o777 })
+      chmodSync(join(folder, 'seen'), 0o777)
+      const seen = join(folder, 'seen', 'words')
+      program(
+        'etcd',
+        `stat -c '%U %a' "$PWD/etcd-key.pem" "$PWD" >${seen}; id -un >>${seen}; echo "[\${ETCD_NAME-}]" >>${seen}\n${LISTEN}`,
+      )
+      program(
+        'etcdctl',
+        'for flag; do case $flag in --key=*) cat "${flag#*=}" >/dev/null || exit 1 ;; esac; done',
+      )
+      expect(await judged()).toEqual({ kind: 'accepted' })
+      expect(readFileSync(seen, 'utf8')).toBe('daemon 600\nroot 711\ndaemon\n[]\n')
+      expect(left()).toBe(false)
     })
-    expect(left()).toBe(false)
-  })
 
-  it("returns etcd's output if etcd exits immediately", async () => {
-    program('etcd', 'echo tls: private key does not match public key; exit 1')
-    program('etcdctl', 'exit 1')
-    expect(await judged()).toMatchObject({ kind: 'refused', said: expect.stringContaining('does not match') })
-  })
-
-  it('retries on another port if the first one is already in use', async () => {
-    const twice = join(folder, 'twice')
-    mkdirSync(twice, { mode: 0o777 })
-    chmodSync(twice, 0o777)
-    program(
-      'etcd',
-      `mkdir ${twice}/once 2>/dev/null && { echo bind: address already in use; exit 1; }\n${LISTEN}`,
-    )
-    program('etcdctl', 'exit 0')
-    expect(await judged()).toEqual({ kind: 'accepted' })
-  })
-
-  it('uses the existing key on the host if none is given', async () => {
-    writeFileSync(join(folder, 'etcd-key.pem'), 'the old key\n', { mode: 0o600 })
-    program('etcd', LISTEN)
-    program(
-      'etcdctl',
-      'for flag; do case $flag in --key=*) grep -qx "the old key" "${flag#*=}" || exit 1 ;; esac; done',
-    )
-    expect(await judged(folder, false)).toEqual({ kind: 'accepted' })
-  })
-
-  it('reports why the check could not run', async () => {
-    program('etcd', LISTEN)
-    program('etcdctl', 'exit 0')
-    expect(await judged('/nowhere', false)).toMatchObject({
-      kind: 'untried',
-      why: expect.stringContaining('/nowhere'),
+    it('returns the error output if the TLS client is rejected', async () => {
+      program('etcd', LISTEN)
+      program('etcdctl', 'echo x509: certificate has expired >&2; exit 1')
+      expect(await judged()).toMatchObject({
+        kind: 'refused',
+        said: expect.stringContaining('x509: certificate'),
+      })
+      expect(left()).toBe(false)
     })
-    expect(left()).toBe(false)
-  })
-})
+
+    it("returns etcd's output if etcd exits immediately", async () => {
+      program('etcd', 'echo tls: private key does not match public key; exit 1')
+      program('etcdctl', 'exit 1')
+      expect(await judged()).toMatchObject({
+        kind: 'refused',
+        said: expect.stringContaining('does not match'),
+      })
+    })
+
+    it('retries on another port if the first one is already in use', async () => {
+      const twice = join(folder, 'twice')
+      mkdirSync(twice, { mode: 0o777 })
+      chmodSync(twice, 0o777)
+      program(
+        'etcd',
+        `mkdir ${twice}/once 2>/dev/null && { echo bind: address already in use; exit 1; }\n${LISTEN}`,
+      )
+      program('etcdctl', 'exit 0')
+      expect(await judged()).toEqual({ kind: 'accepted' })
+    })
+
+    it('uses the existing key on the host if none is given', async () => {
+      writeFileSync(join(folder, 'etcd-key.pem'), 'the old key\n', { mode: 0o600 })
+      program('etcd', LISTEN)
+      program(
+        'etcdctl',
+        'for flag; do case $flag in --key=*) grep -qx "the old key" "${flag#*=}" || exit 1 ;; esac; done',
+      )
+      expect(await judged(folder, false)).toEqual({ kind: 'accepted' })
+    })
+
+    it('reports why the check could not run', async () => {
+      program('etcd', LISTEN)
+      program('etcdctl', 'exit 0')
+      expect(await judged('/nowhere', false)).toMatchObject({
+        kind: 'untried',
+        why: expect.stringContaining('/nowhere'),
+      })
+      expect(left()).toBe(false)
+    })
+  },
+)

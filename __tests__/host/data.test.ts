@@ -74,7 +74,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
   },
 )
 
-it('parses sync times from dd output, including scientific notation', () => {
+it('disk sync times are parsed from dd output, including scientific notation', () => {
   const said = [
     '1+0 records in',
     '1+0 records out',

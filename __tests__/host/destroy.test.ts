@@ -14,19 +14,32 @@ it.skipIf(process.getuid?.() !== 0).each([
   ['# tls: close', true],
   ['# program: /opt/etcd', true],
   ['# etcd-args: --max-txn-ops=256', false],
-])('destroy keeps a drop-in that contains "%s" for a later restore: %s', async (request, stays) => {
-  const folder = ownFolder('destroy-')
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  const dropIn = join(folder, 'units/etcd.service.d/zz-etcd-deploy.conf')
-  for (const path of ['units/etcd.service.d', 'state/destroyed'])
-    mkdirSync(join(folder, path), { recursive: true })
-  writeFileSync(dropIn, `${request}\n`)
-  writeFileSync(join(folder, 'systemctl'), SYSTEMCTL, { mode: 0o755 })
-  const { code, stderr } = await localSession().run({
-    label: 'rename the data directory',
-    script: `PATH=${folder}:$PATH\n${sh['destroy-data']}`,
-    args: [`${folder}/state`, `${folder}/units`, 'etcd', `${folder}/data`, '', 'c1', 'now', 'set-aside', ''],
-    timeoutMs: 30_000,
-  })
-  expect([code, existsSync(dropIn)], stderr).toEqual([0, stays])
-})
+])(
+  'destroy keeps only drop-ins that a later restore needs: one with "%s" is kept: %s',
+  async (request, stays) => {
+    const folder = ownFolder('destroy-')
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const dropIn = join(folder, 'units/etcd.service.d/zz-etcd-deploy.conf')
+    for (const path of ['units/etcd.service.d', 'state/destroyed'])
+      mkdirSync(join(folder, path), { recursive: true })
+    writeFileSync(dropIn, `${request}\n`)
+    writeFileSync(join(folder, 'systemctl'), SYSTEMCTL, { mode: 0o755 })
+    const { code, stderr } = await localSession().run({
+      label: 'rename the data directory',
+      script: `PATH=${folder}:$PATH\n${sh['destroy-data']}`,
+      args: [
+        `${folder}/state`,
+        `${folder}/units`,
+        'etcd',
+        `${folder}/data`,
+        '',
+        'c1',
+        'now',
+        'set-aside',
+        '',
+      ],
+      timeoutMs: 30_000,
+    })
+    expect([code, existsSync(dropIn)], stderr).toEqual([0, stays])
+  },
+)

@@ -5,7 +5,7 @@ import { shellScript } from '../../script/generators/shell-json.js'
 import { localSession, SHELLS, SYNC } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 
-describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
+describe.each(SHELLS)('crash-safe file changes under $name', ({ argv }) => {
   let root: string
   beforeEach(() => {
     root = ownFolder('durable-')
@@ -46,7 +46,7 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
     ['flush_data .//a', ['sync .//a/one .//a/two .//a/']],
     // Without a path, sync would sync every file system.
     ['flush missing && durable_remove missing && durable_rename && durable_mkdir a', []],
-  ])('syncs in the right order for: %s', async (line, calls) => {
+  ])('data is synced to disk in the right order for: %s', async (line, calls) => {
     const { code, stdout } = await run(line)
     expect([code, stdout.split('\n').filter(Boolean)]).toEqual([0, calls])
   })
@@ -58,7 +58,7 @@ describe.each(SHELLS)('durable changes under $name', ({ argv }) => {
     expect(readFileSync(`${root}/a/one`, 'utf8')).toBe('a/one')
   })
 
-  it('prefers GNU sync, which Ubuntu installs next to the uutils version', async () => {
+  it('GNU sync is preferred, which Ubuntu installs next to the uutils version', async () => {
     writeFileSync(`${root}/bin/gnusync`, '#!/bin/sh\necho gnusync "$@"\n', { mode: 0o755 })
     const { stdout } = await run('flush a/one && flush_data "./b c"')
     expect(stdout).toBe('gnusync -- a/one\ngnusync -- ./b c/\n')

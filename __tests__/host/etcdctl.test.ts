@@ -10,7 +10,7 @@ import type { Command, HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf, siteThatRuns } from './site.js'
 
-describe.each(SHELLS)('etcdctlOn under $name', ({ argv }) => {
+describe.each(SHELLS)('running etcdctl on a host under $name', ({ argv }) => {
   const session = localSession(argv, {
     ...process.env,
     ETCDCTL_ENDPOINTS: 'elsewhere',
@@ -74,7 +74,7 @@ printf '%s|' "\${ETCDCTL_USER-}" "\${ETCDCTL_PASSWORD-}" "$@"`
     ['--endpoints=http://open endpoint status', false],
     ['--endpoints=http://open --user=other member list', false],
     ['snapshot status', false],
-  ])('are passed to "%s": %s', async (line, isUsed) => {
+  ])('are passed only to commands that need them: "%s" gets them: %s', async (line, isUsed) => {
     const words = line.split(' ')
     const { code, stdout, stderr } = await etcdctlOn(await siteWithLogin())(['etcdctl', ...words], 20_000)
     const told = [...(isUsed ? ['root', password] : ['', '']), ...words, '']
@@ -100,7 +100,7 @@ printf '%s|' "\${ETCDCTL_USER-}" "\${ETCDCTL_PASSWORD-}" "$@"`
   })
 })
 
-describe.each(SHELLS)('etcdctlAtRest under $name', ({ argv }) => {
+describe.each(SHELLS)("an offline etcdctl command on a member's database under $name", ({ argv }) => {
   const says = ['etcdctl', '/bin/echo', 'read']
 
   it('runs only if the database exists and is not locked, and never creates it', async () => {
@@ -124,7 +124,7 @@ describe.each(SHELLS)('etcdctlAtRest under $name', ({ argv }) => {
   })
 })
 
-describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
+describe.each(SHELLS)('batching etcdctl commands under $name', ({ argv: shell }) => {
   const counted = () => {
     const session = localSession(shell)
     let trips = 0
@@ -167,7 +167,7 @@ describe.each(SHELLS)('prefetchingEtcdctl under $name', ({ argv: shell }) => {
   })
 })
 
-describe('explainExecError', () => {
+describe('the error for an etcd binary that cannot be executed', () => {
   // The messages of timeout(1), dash and ld.so.
   it.each([
     [
@@ -197,7 +197,7 @@ describe('explainExecError', () => {
       /free -m/,
     ],
     ["timeout: failed to run command '/opt/kube/bin/etcd': Text file busy", /is writing to/, /run again/],
-  ])('explains: %s', (said, why, next) => {
+  ])('gives a cause and a fix for: %s', (said, why, next) => {
     const reason = explainExecError(said, '/opt/kube/bin')
     expect(reason?.why).toMatch(why)
     expect(reason?.next).toMatch(next)
@@ -212,7 +212,7 @@ describe('explainExecError', () => {
   ])('has no explanation for: %s', (said) => expect(explainExecError(said, '/opt')).toBeUndefined())
 })
 
-describe('commandFailure', () => {
+describe('the error for a failed host command', () => {
   const session = { member: 'etcd-1', target: 'root@10.0.0.1:22' } as HostSession
   const of = (stderr: string) =>
     commandFailure(session, 'cannot do it', { code: 1, stdout: '', stderr }).message
@@ -222,7 +222,9 @@ describe('commandFailure', () => {
     ['rpc error: code = Unknown desc = auth: user not found', "etcd's authentication refuses it"],
     ['cp: cannot create regular file: Permission denied', 'permission denied, even for root'],
     ['write: No space left on device', 'no space left on the disk'],
-  ])('explains: %s', (stderr, says) => expect(of(stderr)).toContain(`cannot do it: ${says} (${stderr})`))
+  ])('names the cause of the output: %s', (stderr, says) =>
+    expect(of(stderr)).toContain(`cannot do it: ${says} (${stderr})`),
+  )
 
   it('does not blame the disk if etcd denies permission', () => {
     expect(of('Error: etcdserver: permission denied')).not.toMatch(/lsattr|disk|even for root/)

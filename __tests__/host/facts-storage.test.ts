@@ -13,7 +13,7 @@ const rows = (more: Partial<StorageRows>): StorageRows => ({
 })
 const dataOf = (more: Partial<StorageRows>) => parseStorage(rows(more)).get('data')
 
-describe('parseStorage', () => {
+describe("parsing a host's mounts and free space", () => {
   it.each([
     [
       'a disk',
@@ -30,7 +30,7 @@ describe('parseStorage', () => {
       '36 35 0:27 / /my\\040disk ro - nfs4 srv:/x\\011y rw,noexec',
       { device: '0:27', point: '/my disk', type: 'nfs4', noexec: false },
     ],
-  ])('reads %s', (_, line, mount) => {
+  ])('reads the mountinfo line of %s', (_, line, mount) => {
     expect(dataOf({ lines: [['1 0 8:1 / / rw - ext4 /dev/sda1 rw'], [line]] })).toEqual({ mount })
   })
 
@@ -62,7 +62,7 @@ describe('parseStorage', () => {
   })
 })
 
-describe('parseAccount', () => {
+describe("parsing the service user's account", () => {
   it.each([
     ['a normal account', ['998', 'etcd', 'yes'], { uid: '998', nameOfUid: 'etcd', groupExists: true }],
     [
@@ -77,5 +77,7 @@ describe('parseAccount', () => {
     ],
     ['an incomplete row', ['yes'], undefined],
     ['a missing row', undefined, undefined],
-  ])('handles %s', (_, row, expected) => expect(parseAccount(row)).toEqual(expected))
+  ])('returns the UID and group status, or nothing, for %s', (_, row, expected) =>
+    expect(parseAccount(row)).toEqual(expected),
+  )
 })

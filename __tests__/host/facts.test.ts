@@ -39,7 +39,7 @@ const put = (path: string, text: string | Buffer, mode = 0o644): void => {
   chmodSync(path, mode)
 }
 
-describe.each(SHELLS)('readFacts under $name', ({ argv }) => {
+describe.each(SHELLS)("gathering a host's facts under $name", ({ argv }) => {
   const session = localSession(argv)
   const read = (walDir?: string, ports: readonly number[] = [2379]) =>
     readFacts(session, { layout: layout(walDir), ports })

@@ -18,7 +18,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const digest = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
 const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(8)
 
-describe.each(SHELLS)('fetchFile under $name', ({ argv }) => {
+describe.each(SHELLS)('copying a file from a host to the runner under $name', ({ argv }) => {
   const session = localSession(argv)
   const MIB = 1024 * 1024
 

@@ -29,7 +29,7 @@ const fileOf = (name: string, content: string | Uint8Array, mode = '600'): FileT
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8')
 const modeOf = (name: string): string => (statSync(join(folder, name)).mode & 0o7777).toString(8)
 
-describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
+describe.each(SHELLS)('writing files to a host under $name', ({ argv }) => {
   const session = localSession(argv)
 
   it('writes several files with their modes and leaves no temporary files', async () => {
@@ -182,7 +182,7 @@ describe.each(SHELLS)('putFiles under $name', ({ argv }) => {
   })
 })
 
-it('rejects an invalid path before running any command', async () => {
+it('writing files to a host rejects an invalid path before running any command', async () => {
   const session = localSession()
   for (const path of ['relative', '/ends/', '/new\nline', '']) {
     await expect(putFiles(session, [{ ...fileOf('x', ''), path }])).rejects.toThrow(/not an absolute path/)

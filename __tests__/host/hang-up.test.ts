@@ -16,7 +16,7 @@ const WATCH = shellScript('. lib/hang-up.sh\n{ hang_up_once_closed "$1" 7>&1; ec
 const BOTH = '3>member/snap/db 4>0.wal'
 
 describe.each(SHELLS)(
-  'a process watched by hang_up_once_closed under $name',
+  'an etcd process that is watched during its shutdown, under $name',
   ({ argv: [shell = '', ...options] }) => {
     it.each([
       ['gets SIGHUP once it has closed its WAL and its database', BOTH, '3>&- 4>&-', 'SIGHUP'],

@@ -37,7 +37,7 @@ describe.each(SHELLS)('restore history and tool errors under $name', ({ argv }) 
   })
 })
 
-it('parseHostHistory ignores damaged marker files', () => {
+it("damaged marker files are ignored when a host's history is parsed", () => {
   const rows = ['{"clusterId":', '{"clusterId":"../x"}', 'null'].map((note) => [btoa(note)])
   // For these two markers, only existence matters.
   const isMark = (key: string) => key === 'newdata' || key === 'users'

@@ -25,7 +25,7 @@ interface Holder {
   readonly opens?: string
 }
 
-describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
+describe.each(SHELLS)("the health check's readings from a host under $name", ({ argv }) => {
   /** Starts a process that has etcd's flags, and holds its files open. */
   const holder = async (
     { onTestFinished }: TestContext,
@@ -84,7 +84,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
       await (await take()).release()
     })
 
-    it('report the marker file of an unfinished turn', async (context) => {
+    it('report a member whose rolling step an earlier run left unfinished', async (context) => {
       const { files, read } = setUp(context)
       expect((await read()).turns).toEqual([])
       writeFileSync(files.turn, '{"act":"reboot","soak":"passed","hooks":"both"}\n')
@@ -140,7 +140,7 @@ describe.each(SHELLS)('the host signals under $name', ({ argv }) => {
     expect((await read()).lostFiles).toEqual(ok([]))
   })
 
-  it('use the config file instead of the flags', async (context) => {
+  it("take the data paths from etcd's config file instead of its flags", async (context) => {
     const { read, cwd } = await holder(context, {
       flags: ['--config-file=@/etcd.yml', '--data-dir=/a', '--wal-dir=/b'],
     })

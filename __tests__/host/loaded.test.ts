@@ -48,79 +48,85 @@ afterEach(() => {
   rmSync(folder, { recursive: true, force: true })
 })
 
-describe.each(SHELLS)('the files that a member has loaded, under $name', ({ argv: [shell, ...options] }) => {
-  const runScript = (script: string, ...args: readonly string[]): string =>
-    execFileSync(shell!, [...options, '-c', script, 'sh', ...args], {
-      encoding: 'utf8',
-      // bash reads ~/.bashrc if its stdin is a socket.
-      stdio: ['ignore', 'pipe', 'pipe'],
-      env: { PATH: `${at('stub')}:${process.env['PATH']}` },
+describe.each(SHELLS)(
+  'detecting unit and CA changes that the running member has not loaded, under $name',
+  ({ argv: [shell, ...options] }) => {
+    const runScript = (script: string, ...args: readonly string[]): string =>
+      execFileSync(shell!, [...options, '-c', script, 'sh', ...args], {
+        encoding: 'utf8',
+        // bash reads ~/.bashrc if its stdin is a socket.
+        stdio: ['ignore', 'pipe', 'pipe'],
+        env: { PATH: `${at('stub')}:${process.env['PATH']}` },
+      })
+
+    const record = (): void => {
+      setSystemd({ NeedDaemonReload: 'no' })
+      runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'), at(CA), at('absent'))
+      setSystemd()
+    }
+
+    const pending = () => {
+      const { layout } = siteOf({}, { serviceName: 'kv', caDir: at('ssl') })
+      const paths = [at('bin'), at('ssl'), at('data'), '']
+      const text = runScript(
+        sh.facts,
+        'kv',
+        ...paths,
+        'root',
+        '',
+        at('state/kv/bootstrap'),
+        at('units'),
+        folder,
+      )
+      const host = parseFacts({ member: 'kv', layout, tempDir: folder, trip: { sentMs: 0, gotMs: 0 }, text })
+      return { unit: host.service.needsReload, ca: host.process?.caChangedSince }
+    }
+
+    it('ignores changed modification times and a drop-in for all services', () => {
+      record()
+      for (const path of [UNIT, DROP_IN, CA]) utimesSync(at(path), 2 ** 32, 2 ** 32)
+      writeFileSync(at('units/service.d/all.conf'), '')
+      expect(pending()).toEqual({ unit: false, ca: false })
+      setSystemd({ InvocationID: 'after a reboot' })
+      expect(pending()).toEqual({ unit: false, ca: false })
     })
 
-  const record = (): void => {
-    setSystemd({ NeedDaemonReload: 'no' })
-    runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'), at(CA), at('absent'))
-    setSystemd()
-  }
+    it.each<[string, () => void]>([
+      ['an edited unit', () => appendFileSync(at(UNIT), 'Nice=1\n')],
+      ['an edited drop-in', () => appendFileSync(at(DROP_IN), 'Nice=1\n')],
+      ['a new drop-in', () => writeFileSync(at('units/kv.service.d/b.conf'), '')],
+      ['a deleted drop-in', () => rmSync(at(DROP_IN))],
+      ['a restart by hand', () => setSystemd({ InvocationID: 'second', ActiveExitTimestampMonotonic: '9' })],
+    ])('trusts NeedDaemonReload after %s', (_, change) => {
+      record()
+      change()
+      expect(pending().unit).toBe(true)
+    })
 
-  const pending = () => {
-    const { layout } = siteOf({}, { serviceName: 'kv', caDir: at('ssl') })
-    const paths = [at('bin'), at('ssl'), at('data'), '']
-    const text = runScript(
-      sh.facts,
-      'kv',
-      ...paths,
-      'root',
-      '',
-      at('state/kv/bootstrap'),
-      at('units'),
-      folder,
+    it('finds an edited CA file whatever its timestamps are, even after the loaded files are recorded again', () => {
+      record()
+      appendFileSync(at(CA), 'another CA\n')
+      expect(pending().ca).toBe(true)
+      record()
+      expect(pending().ca).toBe(true)
+    })
+
+    it('does not record a unit as loaded if systemd has not read it', () => {
+      setSystemd()
+      runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'))
+      expect(pending().unit).toBe(true)
+    })
+
+    it.each([
+      ['before the last reload', FUTURE, false],
+      ['after the last reload', PAST, true],
+      ['at an unknown time', '', true],
+    ])(
+      "falls back to systemd's reload time if nothing was recorded, for a unit written %s",
+      (_, UnitsLoadTimestamp, expected) => {
+        setSystemd({ UnitsLoadTimestamp })
+        expect(pending().unit).toBe(expected)
+      },
     )
-    const host = parseFacts({ member: 'kv', layout, tempDir: folder, trip: { sentMs: 0, gotMs: 0 }, text })
-    return { unit: host.service.needsReload, ca: host.process?.caChangedSince }
-  }
-
-  it('ignores new times and a drop-in for all services', () => {
-    record()
-    for (const path of [UNIT, DROP_IN, CA]) utimesSync(at(path), 2 ** 32, 2 ** 32)
-    writeFileSync(at('units/service.d/all.conf'), '')
-    expect(pending()).toEqual({ unit: false, ca: false })
-    setSystemd({ InvocationID: 'after a reboot' })
-    expect(pending()).toEqual({ unit: false, ca: false })
-  })
-
-  it.each<[string, () => void]>([
-    ['an edited unit', () => appendFileSync(at(UNIT), 'Nice=1\n')],
-    ['an edited drop-in', () => appendFileSync(at(DROP_IN), 'Nice=1\n')],
-    ['a new drop-in', () => writeFileSync(at('units/kv.service.d/b.conf'), '')],
-    ['a deleted drop-in', () => rmSync(at(DROP_IN))],
-    ['a restart by hand', () => setSystemd({ InvocationID: 'second', ActiveExitTimestampMonotonic: '9' })],
-  ])('trusts NeedDaemonReload after %s', (_, change) => {
-    record()
-    change()
-    expect(pending().unit).toBe(true)
-  })
-
-  it('finds an edited CA file whatever its times are, also after the next record', () => {
-    record()
-    appendFileSync(at(CA), 'another CA\n')
-    expect(pending().ca).toBe(true)
-    record()
-    expect(pending().ca).toBe(true)
-  })
-
-  it('does not record a unit that systemd has not read', () => {
-    setSystemd()
-    runScript(sh['record-loaded'], at('state/kv'), 'kv', at('units'))
-    expect(pending().unit).toBe(true)
-  })
-
-  it.each([
-    ['before the last reload', FUTURE, false],
-    ['after the last reload', PAST, true],
-    ['at an unknown time', '', true],
-  ])('without a record, judges a unit that was written %s', (_, UnitsLoadTimestamp, expected) => {
-    setSystemd({ UnitsLoadTimestamp })
-    expect(pending().unit).toBe(expected)
-  })
-})
+  },
+)

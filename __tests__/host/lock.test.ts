@@ -16,7 +16,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
+describe.each(SHELLS)('the run lock on a host under $name', ({ argv }) => {
   const session = () => localSession(argv)
   const take = (on = session(), serviceName = 'etcd'): Promise<HeldLock> =>
     holdLock(on, { serviceName, info, folder })
@@ -43,7 +43,7 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await take()).release()
   })
 
-  it('waits for a run that is about to release the lock', async () => {
+  it('makes a second run wait if the first is about to release it', async () => {
     const ending = await take()
     const next = take()
     await sleep(200)
@@ -51,12 +51,12 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await next).release()
   })
 
-  it('uses a separate lock for each service on a host', async () => {
+  it('is separate for each service on a host', async () => {
     const locks = [await take(), await take(session(), 'etcd-events')]
     await Promise.all(locks.map((lock) => lock.release()))
   })
 
-  it('releases the lock as soon as its shell is killed', async () => {
+  it('is released as soon as its shell is killed', async () => {
     const on = session()
     const lock = await take(on)
     for (const child of on.running) child.kill('SIGKILL')
@@ -64,7 +64,7 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await take()).release()
   })
 
-  it('releases the lock when heartbeats stop, as in a network partition', async () => {
+  it('is released when heartbeats stop, as in a network partition', async () => {
     const on = session()
     // The command reaches the host, but no heartbeat does.
     const cut = {
@@ -76,7 +76,7 @@ describe.each(SHELLS)('holdLock under $name', ({ argv }) => {
     await (await take()).release()
   })
 
-  it('keeps the lock while heartbeats arrive', async () => {
+  it('is kept while heartbeats arrive', async () => {
     const lock = await holdLock(session(), { serviceName: 'etcd', info, folder, heartbeatMs: 1000 })
     let over = false
     void lock.ended.then(() => (over = true))

@@ -61,7 +61,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('moving member data under
     expect(readFileSync(host.path('units/started'), 'utf8')).toBe('1')
   })
 
-  it('completes a move that an older version left unfinished without a record', async () => {
+  it('completes a move that an older etcd-deploy left unfinished without a marker file', async () => {
     rmSync(host.path('units/started'))
     renameSync(host.path('old/member'), host.path('new/member'))
     await toDisk()

@@ -27,7 +27,7 @@ const FROM_HERE = [
   '0      0      10.0.0.1:5003      10.0.0.2:2379',
 ]
 
-describe.each(SHELLS)('readConnectedClients under $name', ({ argv }) => {
+describe.each(SHELLS)("listing a member's connected clients under $name", ({ argv }) => {
   const seenWith = (script: string) => {
     writeFileSync(join(folder, 'ss'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
     return readConnectedClients(

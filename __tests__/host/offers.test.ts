@@ -22,7 +22,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }))
 const standIn = (name: string, body: string): void =>
   writeFileSync(at(`tools/${name}`), `#!/bin/sh\n${body}\n`, { mode: 0o755 })
 
-describe.each(SHELLS)('host capabilities under $name', ({ argv }) => {
+describe.each(SHELLS)('the preflight check of a host under $name', ({ argv }) => {
   const read = async (more: Partial<Layout> = {}) => {
     const session = localSession(argv, { PATH: `${at('tools')}:${process.env['PATH']}` })
     const layout = {
@@ -78,7 +78,7 @@ describe.each(SHELLS)('host capabilities under $name', ({ argv }) => {
       expect(await closed()).toEqual([at('disk')])
     })
 
-    it('exclude those open to its group, all for root, and the data directory, whose owner will change', async () => {
+    it("exclude the data directory and directories open to the user's group, and are never reported for root", async () => {
       mkdirSync(at('lib'))
       mkdirSync(at('lib/data'), { mode: 0o700 })
       mkdirSync(at('ssl'), { mode: 0o750 })

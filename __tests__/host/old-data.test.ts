@@ -30,7 +30,7 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
   const remove = (name: string) =>
     removeOldFolder(session, { serviceName: 'etcd', path: `${root}/data/${name}` }, `${root}/state`)
 
-  it('lists directories that etcd-deploy set aside, including in former locations, but no symlinks', async () => {
+  it('are listed if etcd-deploy set them aside, including in former locations, unless they are symlinks', async () => {
     for (const service of ['etcd', 'events']) put(`state/${service}/data-folders`, `${root}/former/member\n`)
     const where = { serviceName: 'etcd', folders: [`${root}/data/member`] }
     const found = await oldDataOn(session, where, `${root}/state`)
@@ -40,7 +40,7 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
     ])
   })
 
-  it('data preservation: deletes only a directory that was set aside, and none during a restore or a move', async () => {
+  it('data preservation: are deleted only if etcd-deploy set them aside, and never during a restore or a move', async () => {
     for (const name of ['member', 'member.removed-1', LINK]) await expect(remove(name)).rejects.toThrow()
     for (const sign of ['restore', 'previous/moves']) {
       put(`state/etcd/${sign}`)
@@ -56,7 +56,7 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
     expect(left).toEqual([false, true, true, true])
   })
 
-  it('reads old data, but never through a symlink', async () => {
+  it('can be read, but never through a symlink', async () => {
     const read = (name: string) => inspectSnapshot(session, { path: `${root}/data/${name}/snap/db`, size: 4 })
     expect((await read(OLD)).head.toString()).toBe('text')
     await expect(read(LINK)).rejects.toThrow('link')
@@ -65,7 +65,7 @@ describe.each(SHELLS)('old data directories under $name', ({ argv }) => {
     await expect(read(OLD)).rejects.toThrow('link')
   })
 
-  it('finds a snapshot by path, unless a non-root user could replace it', async () => {
+  it('a snapshot is found by its path, unless a non-root user could replace it', async () => {
     symlinkSync('other/snap/db', `${root}/latest`)
     expect(await findSnapshotOnHost(session, `${root}/latest`)).toEqual({
       path: `${root}/other/snap/db`,

@@ -20,7 +20,7 @@ import { ENVIRONMENT } from '../../src/ssh/shell.js'
 import { localSession, SHELLS } from './local-session.js'
 import { SOMEBODY } from './unprivileged-user.js'
 
-describe('cgroupOwner', () => {
+describe('finding the unit or container of a process from its cgroup', () => {
   const units: readonly [name: string, cgroup: string, unit: string][] = [
     ['cgroup v2', '0::/system.slice/etcd.service\n', 'etcd.service'],
     [
@@ -91,7 +91,7 @@ const parse = (...rows: readonly (readonly string[])[]) =>
   parseEtcds((key) => rows.filter((row) => row[0] === key).map((row) => row.slice(1)))
 const SERVICE = coded('0::/system.slice/etcd-main.service\n')
 
-describe('parseEtcds', () => {
+describe('parsing the other etcd instances on a host', () => {
   const argv = coded('etcd\0--data-dir\0/x\0')
 
   it('parses a process with its environment, config file and working directory', () => {
@@ -116,11 +116,22 @@ describe('parseEtcds', () => {
   it.each([
     ["its unit's main process", '9', undefined],
     ["not its unit's main process", '8', true],
-  ])('decides whether etcd was started manually if it is %s', (_, mainPid, byHand) => {
-    const show = ['Id=etcd-main.service', 'ActiveState=active', `MainPID=${mainPid}`, 'UnitFileState=enabled']
-    const { foreignEtcd } = parse(['foreign', '9', SERVICE, argv], ...show.map((line) => ['unit-show', line]))
-    expect(foreignEtcd[0]?.byHand).toBe(byHand)
-  })
+  ])(
+    "treats etcd as started manually only if it is not its unit's main process: %s",
+    (_, mainPid, byHand) => {
+      const show = [
+        'Id=etcd-main.service',
+        'ActiveState=active',
+        `MainPID=${mainPid}`,
+        'UnitFileState=enabled',
+      ]
+      const { foreignEtcd } = parse(
+        ['foreign', '9', SERVICE, argv],
+        ...show.map((line) => ['unit-show', line]),
+      )
+      expect(foreignEtcd[0]?.byHand).toBe(byHand)
+    },
+  )
 
   it('omits units whose process is already listed, and reports the state of the others', () => {
     const { dormantEtcd } = parse(

@@ -261,7 +261,7 @@ const parse = (...rows: readonly (readonly string[])[]) =>
     text: [...rows, ['end']].map((row) => row.join('\t')).join('\n') + '\n',
   })
 
-describe('parseFacts', () => {
+describe("parsing a host's facts", () => {
   it('reads the service with its unit', () => {
     const { service } = parse(
       ['show', 'LoadState=loaded'],
@@ -412,7 +412,7 @@ describe('parseFacts', () => {
   })
 })
 
-describe('estimateClockSkew', () => {
+describe("estimating a host's clock skew", () => {
   const ns = (ms: number): string => `${String(ms).padStart(13, '0')}000000`
   const base = 1_700_000_000_000
 
@@ -425,7 +425,7 @@ describe('estimateClockSkew', () => {
     ],
     ['a host one second behind', [base - 960, base - 940], { clockSkewMs: -1000, clockErrorMs: 40 }],
     ['a round trip without network delay', [base, base + 100], { clockSkewMs: 0, clockErrorMs: 0 }],
-  ])('handles %s', (_name, [began, done], expected) => {
+  ])('gives the skew and its error margin for %s', (_name, [began, done], expected) => {
     expect(estimateClockSkew([ns(began!), ns(done!)], { sentMs: base, gotMs: base + 100 })).toEqual(expected)
   })
 

@@ -40,35 +40,32 @@ describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
     return (stdout + stderr).replaceAll(folder, '~')
   }
 
-  test.skipIf(process.getuid?.() !== 0)(
-    'marks as safe in advance only the exact paths that it verified',
-    async () => {
-      for (const name of ['a/b', 'blank ', 'a/blank', 'open', 'open/in'])
-        make(name, name === 'open' ? 0o777 : 0o755)
-      make('theirs', 0o755, SOMEBODY)
-      symlinkSync(at('a'), at('link'))
-      const { stdout } = await localSession(argv).run({
-        label: 'ahead',
-        script: shellScript(`set -e\n. lib/path-checks.sh\nahead "$@"\nprintf '%s\\n' "$private_ways"`),
-        args: [
-          at('a/b'),
-          at('blank '),
-          at('link'),
-          at('open/in'),
-          at('theirs'),
-          '/x///etc',
-          `${at('a')}///blank`,
-          at('none'),
-        ],
-        timeoutMs: 20_000,
-      })
-      const isMarked = (way: string): boolean => stdout.includes(`//${way}//`)
-      expect(['a', 'a/b', 'blank ', 'open/in'].filter((name) => !isMarked(at(name)))).toEqual([])
-      expect(['blank', 'link', 'open', 'theirs', 'none'].filter((name) => isMarked(at(name)))).toEqual([])
-      expect(stdout).not.toContain('///etc//')
-      expect(stdout).not.toContain('///blank//')
-    },
-  )
+  test.skipIf(process.getuid?.() !== 0)('caches as safe only the exact paths that it verified', async () => {
+    for (const name of ['a/b', 'blank ', 'a/blank', 'open', 'open/in'])
+      make(name, name === 'open' ? 0o777 : 0o755)
+    make('theirs', 0o755, SOMEBODY)
+    symlinkSync(at('a'), at('link'))
+    const { stdout } = await localSession(argv).run({
+      label: 'ahead',
+      script: shellScript(`set -e\n. lib/path-checks.sh\nahead "$@"\nprintf '%s\\n' "$private_ways"`),
+      args: [
+        at('a/b'),
+        at('blank '),
+        at('link'),
+        at('open/in'),
+        at('theirs'),
+        '/x///etc',
+        `${at('a')}///blank`,
+        at('none'),
+      ],
+      timeoutMs: 20_000,
+    })
+    const isMarked = (way: string): boolean => stdout.includes(`//${way}//`)
+    expect(['a', 'a/b', 'blank ', 'open/in'].filter((name) => !isMarked(at(name)))).toEqual([])
+    expect(['blank', 'link', 'open', 'theirs', 'none'].filter((name) => isMarked(at(name)))).toEqual([])
+    expect(stdout).not.toContain('///etc//')
+    expect(stdout).not.toContain('///blank//')
+  })
 
   test.skipIf(process.getuid?.() !== 0)(
     'checks / itself, even if the directories below it are safe',
@@ -90,7 +87,7 @@ private && echo private || echo exposed $exposed`),
     },
   )
 
-  test('enters a safe path, or stops at its parent directory', async () => {
+  test('changes into a safe directory, or into its parent if asked to', async () => {
     make('a/b')
     expect(await go('enter', at('a/b'))).toBe('0 ~/a/b b')
     expect(await go('approach', at('a/b'))).toBe('0 ~/a b')
@@ -123,7 +120,7 @@ private && echo private || echo exposed $exposed`),
     ['a file in place of a directory', 'file/x'],
     ['a symlink loop', 'circle/x'],
     ['a dangling symlink', 'nowhere/x'],
-  ])('stops with status 28 at %s', async (_name, path) => {
+  ])('exits with status 28 if the path contains %s', async (_name, path) => {
     writeFileSync(at('file'), '')
     symlinkSync('circle', at('circle'))
     symlinkSync('nothing', at('nowhere'))

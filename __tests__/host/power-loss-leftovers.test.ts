@@ -80,7 +80,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
     })
   })
 
-  describe('a directory that no later run uses', () => {
+  describe('the cleanup of a directory that no later run uses', () => {
     const release = () => ({
       binDir: unused,
       version: '3.5.30',
@@ -103,19 +103,19 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
       expect(leftovers()).toContainEqual(expect.stringContaining(unused))
     }
 
-    it('loses a partly uploaded release', async () => {
+    it('deletes a partly uploaded release', async () => {
       await cutAt('tee', () => uploadArchive(host.session, release()))
       await cleanUp()
       expect(leftovers()).toEqual([])
     })
 
-    it('loses a release that a plan was testing', async () => {
+    it('deletes a release that a plan was testing', async () => {
       await cutAt('tee', () => withScratchRelease(host.session, release(), async () => {}))
       await cleanUp()
       expect(leftovers()).toEqual([])
     })
 
-    it('loses the disk test file, which has a name on btrfs', async () => {
+    it('deletes the disk test file, which has a name on btrfs', async () => {
       shadow('stat', 'case $1 in -f) echo btrfs ;; *) PATH=${PATH#*:} exec stat "$@" ;; esac')
       shadow('timeout', 'shift; exec "$@"')
       const site = siteOf(host.session, { serviceUser: 'root', dataDir: unused, walDir: '' })
@@ -124,7 +124,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
       expect(leftovers()).toEqual([])
     })
 
-    it('loses an unfinished snapshot, and keeps its other files', async () => {
+    it('deletes an unfinished snapshot, and keeps the other files', async () => {
       writeFileSync(`${unused}/etcd-1.db`, '')
       await prepareSnapshot(host.session, unused, 1, host.folder)
       await cleanUp()
@@ -132,7 +132,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('after a power loss under
       expect(readdirSync(unused)).toEqual(['etcd-1.db'])
     })
 
-    it('has no marker once the work in it has ended', async () => {
+    it('has nothing left to do after an upload or a snapshot that was not interrupted', async () => {
       await expect(withScratchRelease(host.session, release(), async () => {})).rejects.toThrow('SHA-256')
       await expect(uploadArchive(host.session, release())).rejects.toThrow('SHA-256')
       await discardSnapshot(

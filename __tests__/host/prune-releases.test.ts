@@ -27,7 +27,7 @@ beforeEach(async () => {
 })
 afterEach(() => rm(folder, { recursive: true }))
 
-describe.each(SHELLS)('pruneReleases under $name', ({ argv }) => {
+describe.each(SHELLS)('deleting old etcd releases from a host under $name', ({ argv }) => {
   it('keeps requested releases, the linked release and directories that it did not create', async () => {
     expect(await prune(argv, '3.5.30')).toEqual(['v3.4.23-aa', 'v3.5.3-bb'])
     expect(await left()).toEqual(['replaced', 'v3.5.30-cc', 'v3.6.14-dd', 'v3.7.1-ee'])

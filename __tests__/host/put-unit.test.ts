@@ -29,7 +29,7 @@ const log = (): string => readFileSync(join(folder, 'log'), 'utf8')
 const unit = (): string => join(units, 'etcd.service')
 
 // Changing file owners requires root. The end-to-end tests always cover this on real hosts.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('putUnit under $name', ({ argv }) => {
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('writing a systemd unit under $name', ({ argv }) => {
   test('replaces the unit and reloads systemd in the same command', async () => {
     writeFileSync(unit(), 'old\n', { mode: 0o600 })
     await putUnit(siteOf(withSystemctl(argv), { serviceName: 'etcd' }), 'new % $ "\\\n', units)

@@ -24,7 +24,7 @@ const memberIn = (name: string, before: Buffer) => {
   return { ...desiredOf().layout, dataDir, walDir: '' }
 }
 
-describe.each(SHELLS)('readDataExcerpts under $name', ({ name, argv }) => {
+describe.each(SHELLS)("reading membership from a member's data files under $name", ({ name, argv }) => {
   it.each([
     ['a short WAL', Buffer.alloc(0)],
     ['a long WAL', Buffer.alloc(3_000_000, 0xa5)],

@@ -271,7 +271,7 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     ],
     ['has been disabled', 'boot', 'Result=exit-code UnitFileState=disabled', 'ended', false],
   ])(
-    'service continuity: report the state of a service that %s after the reboot',
+    'service continuity: report the state of another service on the host that %s after the reboot',
     async (_, kind, facts, state, isOpen) => {
       put('/var/lib/etcd-deploy/etcd/reboot', `earlier\nopen\nshop.service\t${kind}\n`)
       program('systemctl', `printf '%s\\n' ${facts}`)
@@ -282,7 +282,7 @@ describe.each(SHELLS)('restart and reboot scripts under $name', ({ argv }) => {
     },
   )
 
-  it('actionable advice: skip a service listed in the advised file, for this reboot only', async () => {
+  it('actionable advice: stop waiting for a service that the user lists as unwanted, for this reboot only', async () => {
     const noteService = () => put('/var/lib/etcd-deploy/etcd/reboot', 'earlier\nopen\nshop.service\tmanual\n')
     const file = unwantedServicesFile('etcd')
     noteService()

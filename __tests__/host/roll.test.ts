@@ -15,59 +15,62 @@ const asked = () => readUnconfirmedChange(siteOf(host.session, host.layout), hos
 const PAIR = { pair: NEXT.pair }
 
 // Changing file owners requires root. The end-to-end tests always cover this on real hosts.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('readUnconfirmedChange under $name', ({ argv }) => {
-  beforeEach(() => {
-    host = oneMember(argv)
-  })
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
+  "reading a member's pending (not yet confirmed) change under $name",
+  ({ argv }) => {
+    beforeEach(() => {
+      host = oneMember(argv)
+    })
 
-  test('returns nothing before a change, after its confirmation and after its rollback', async () => {
-    expect(await asked()).toBeUndefined()
-    started(5)
-    await host.change()
-    await host.confirm()
-    expect(await asked()).toBeUndefined()
-    await host.change()
-    await host.revert()
-    expect(await asked()).toBeUndefined()
-  })
+    test('returns nothing before a change, after its confirmation and after its rollback', async () => {
+      expect(await asked()).toBeUndefined()
+      started(5)
+      await host.change()
+      await host.confirm()
+      expect(await asked()).toBeUndefined()
+      await host.change()
+      await host.revert()
+      expect(await asked()).toBeUndefined()
+    })
 
-  test('reports that a rollback needs no restart while no file is swapped', async () => {
-    started(5)
-    await host.stage()
-    await host.arm()
-    started(6)
-    expect(await asked()).toBe('same-process')
-  })
+    test('reports that a rollback needs no restart while no file is swapped', async () => {
+      started(5)
+      await host.stage()
+      await host.arm()
+      started(6)
+      expect(await asked()).toBe('same-process')
+    })
 
-  test('reports that a rollback needs no restart only while the original process is running', async () => {
-    started(5)
-    await host.stage(PAIR)
-    await host.arm()
-    await host.swap()
-    expect(await asked()).toBe('same-process')
-    expect(await host.revert()).toBe('reverted')
-    expect(host.restarts()).toBe(0)
-    await host.stage(PAIR)
-    await host.arm()
-    await host.swap()
-    started(6)
-    expect(await asked()).toBeUndefined()
-  })
-
-  test.each([
-    ['only a new certificate and key', PAIR, 'started'],
-    ['a new certificate and unit', { ...PAIR, unit: NEXT.unit }, undefined],
-    ['a new certificate and CA', { ...PAIR, ca: NEXT.ca }, undefined],
-    ['a new certificate and release', { ...PAIR, release: NEXT.release }, undefined],
-    ['only a new unit', { unit: NEXT.unit }, undefined],
-  ] as const)(
-    'recognizes a stopped member that was started only for a new certificate, given %s',
-    async (_name, next, expected) => {
-      await host.stage(next)
+    test('reports that a rollback needs no restart only while the original process is running', async () => {
+      started(5)
+      await host.stage(PAIR)
       await host.arm()
       await host.swap()
-      started(7)
-      expect(await asked()).toBe(expected)
-    },
-  )
-})
+      expect(await asked()).toBe('same-process')
+      expect(await host.revert()).toBe('reverted')
+      expect(host.restarts()).toBe(0)
+      await host.stage(PAIR)
+      await host.arm()
+      await host.swap()
+      started(6)
+      expect(await asked()).toBeUndefined()
+    })
+
+    test.each([
+      ['only a new certificate and key', PAIR, 'started'],
+      ['a new certificate and unit', { ...PAIR, unit: NEXT.unit }, undefined],
+      ['a new certificate and CA', { ...PAIR, ca: NEXT.ca }, undefined],
+      ['a new certificate and release', { ...PAIR, release: NEXT.release }, undefined],
+      ['only a new unit', { unit: NEXT.unit }, undefined],
+    ] as const)(
+      'detects that a stopped member was started only if the change is just a certificate and key: %s',
+      async (_name, next, expected) => {
+        await host.stage(next)
+        await host.arm()
+        await host.swap()
+        started(7)
+        expect(await asked()).toBe(expected)
+      },
+    )
+  },
+)

@@ -12,7 +12,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
-describe.each(SHELLS)('writeAuditEntry under $name', ({ argv }) => {
+describe.each(SHELLS)('writing an audit entry to the journal under $name', ({ argv }) => {
   const session = () => localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
   const program = (text: string): void =>
     writeFileSync(join(folder, 'systemd-cat'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
@@ -29,7 +29,7 @@ describe.each(SHELLS)('writeAuditEntry under $name', ({ argv }) => {
       'etcd-local: %s $(id) `id` \'"\n',
     ],
     ['multi-line text as one line', { what: 'a\nb\tc', run: '', actor: '' }, 'etcd-local: a b c\n'],
-  ])('writes %s', async (_name, entry, line) => {
+  ])('logs %s', async (_name, entry, line) => {
     program(`echo "$*" >'${folder}/words'; cat >'${folder}/line'`)
     await writeAuditEntry(session(), entry)
     expect(readFileSync(join(folder, 'line'), 'utf8')).toBe(line)
@@ -44,7 +44,7 @@ describe.each(SHELLS)('writeAuditEntry under $name', ({ argv }) => {
   })
 })
 
-describe.each(SHELLS)('serviceState under $name', ({ argv }) => {
+describe.each(SHELLS)('reading the state of the etcd service under $name', ({ argv }) => {
   /** Queries a stub systemd that reports `start` for the first `starting` calls, and then `next`. */
   const asked = async (starting: number, next: string, options?: { awaitsStart: boolean }, first = '') => {
     const count = join(folder, 'count')
@@ -57,7 +57,8 @@ describe.each(SHELLS)('serviceState under $name', ({ argv }) => {
     return [subState, readFileSync(count).length]
   }
 
-  it('returns immediately by default', async () => expect(await asked(2, 'running')).toEqual(['start', 1]))
+  it('does not wait for a starting service by default', async () =>
+    expect(await asked(2, 'running')).toEqual(['start', 1]))
 
   it.each(['running', 'auto-restart'])('can wait for a start that ends in %s', async (next) =>
     expect(await asked(1, next, { awaitsStart: true })).toEqual([next, 2]),

@@ -33,155 +33,158 @@ const asSent = (text: string): Buffer => {
 const modeOf = (path: string): string => (statSync(path).mode & 0o777).toString(8)
 
 // Making root the owner of snapshots requires root. The end-to-end tests always cover this.
-describe.skipIf(process.getuid?.() !== 0).each(SHELLS)('snapshot files on a host under $name', ({ argv }) => {
-  const session = localSession(argv)
-  const keep = async (dir: string, name: string, older: readonly string[] = [], bytes = asSent(name)) => {
-    const saved = await prepareSnapshot(session, dir, 1)
-    writeFileSync(saved, bytes, { mode: 0o666 })
-    const checked = await checkSnapshot(session, saved)
-    const record = { ...checked, release: '3.6.15', proven: true }
-    const deletes = older.map((old) => join(dir, old))
-    const kept = await keepSnapshot(session, { dir, saved, name, deletes, record })
-    return { ...checked, ...kept }
-  }
-
-  it('creates a private directory and stores the snapshot there with mode 600 and its digest', async () => {
-    const dir = join(folder, 'to be made', 'etcd')
-    const kept = await keep(dir, 'etcd-c1-20260101T000000Z-rev7.db', [], asSent('content'))
-    expect(kept).toEqual({
-      path: join(dir, 'etcd-c1-20260101T000000Z-rev7.db'),
-      sha256: digest(asSent('content')),
-      size: 544,
-      deleted: [],
-    })
-    expect([modeOf(dir), modeOf(kept.path)]).toEqual(['700', '600'])
-    const name = 'etcd-c1-20260101T000000Z-rev7.db'
-    expect(readdirSync(dir)).toEqual([`.${name}.info`, name])
-    expect(await listSnapshots(session, dir)).toEqual([
-      { name, size: 544, recordedSize: 544, sha256: kept.sha256, release: '3.6.15', proven: true },
-    ])
-  })
-
-  it('keeps every snapshot of the same revision and second, each with its own record', async () => {
-    const names = ['20261231T235959Z', '20270101T000000Z', '20270101T000001Z'].map(
-      (time) => `etcd-c1-${time}-rev7.db`,
-    )
-    for (const name of names)
-      expect((await keep(folder, names[0]!, [], asSent(name))).path).toBe(join(folder, name))
-    expect(await listSnapshots(session, folder)).toMatchObject(
-      names.map((name) => ({ name, sha256: digest(asSent(name)) })),
-    )
-  })
-
-  it('deletes neither the snapshot of an unfinished restore nor its record, until the restore has ended', async () => {
-    const nameOf = (day: number): string => `etcd-c1-2026010${day}T000000Z-rev1.db`
-    const withRecords = (...days: number[]) =>
-      days
-        .map(nameOf)
-        .flatMap((name) => [name, `.${name}.info`])
-        .sort()
-    await keep(folder, nameOf(1))
-    await protectSnapshot(session, folder, nameOf(1))
-    await keep(folder, nameOf(2), [nameOf(1)])
-    await keep(folder, nameOf(3), [1, 2].map(nameOf))
-    expect((await listSnapshots(session, folder)).map(({ inUse }) => inUse)).toEqual([true, undefined])
-    await unprotectSnapshots(session, folder)
-    expect(readdirSync(folder).sort()).toEqual(withRecords(1, 3))
-    await keep(folder, nameOf(4), [1, 3].map(nameOf))
-    expect(readdirSync(folder).sort()).toEqual(withRecords(4))
-  })
-
-  it('deletes only the listed files, and never a symlink, a directory or the new snapshot', async () => {
-    const [link, directory, old, unnamed, name] = [1, 2, 3, 4, 5].map(
-      (day) => `etcd-c1-2026010${day}T000000Z-rev1.db`,
-    ) as [string, string, string, string, string]
-    for (const file of [old, unnamed, 'mine.db']) writeFileSync(join(folder, file), '')
-    symlinkSync('mine.db', join(folder, link))
-    mkdirSync(join(folder, directory))
-    const { deleted } = await keep(folder, name, [link, directory, old, name, 'gone.db'])
-    expect(deleted).toEqual([join(folder, old)])
-    for (const file of [link, directory, unnamed, name]) expect(existsSync(join(folder, file))).toBe(true)
-  })
-
-  it('records who took the snapshot, whether its member was compared, and the number to keep', async () => {
-    const saved = await prepareSnapshot(session, folder, 1)
-    writeFileSync(saved, asSent('content'))
-    const more = {
-      compared: false,
-      takenBy: 'deploy',
-      keep: { count: 1000, time: '2026-01-01T00:00:00.000Z' },
+describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
+  'storing snapshots on a host under $name',
+  ({ argv }) => {
+    const session = localSession(argv)
+    const keep = async (dir: string, name: string, older: readonly string[] = [], bytes = asSent(name)) => {
+      const saved = await prepareSnapshot(session, dir, 1)
+      writeFileSync(saved, bytes, { mode: 0o666 })
+      const checked = await checkSnapshot(session, saved)
+      const record = { ...checked, release: '3.6.15', proven: true }
+      const deletes = older.map((old) => join(dir, old))
+      const kept = await keepSnapshot(session, { dir, saved, name, deletes, record })
+      return { ...checked, ...kept }
     }
-    const record = { ...(await checkSnapshot(session, saved)), release: '3.6.15', proven: false, ...more }
-    await keepSnapshot(session, { dir: folder, saved, name: 'a.db', deletes: [], record })
-    expect(await listSnapshots(session, folder)).toMatchObject([more])
-  })
 
-  it('reports the free and required space if the disk is too full, and leaves no files', async () => {
-    await expect(prepareSnapshot(session, folder, 1e15)).rejects.toThrow(
-      /cannot take a snapshot: .* has \d+\.\d MiB free, the snapshot needs 953674316\.\d MiB; no member was touched; free some space there, or choose another snapshot-dir/,
-    )
-    expect(readdirSync(folder)).toEqual([])
-  })
+    it('creates a private directory and stores the snapshot there with mode 600 and its digest', async () => {
+      const dir = join(folder, 'to be made', 'etcd')
+      const kept = await keep(dir, 'etcd-c1-20260101T000000Z-rev7.db', [], asSent('content'))
+      expect(kept).toEqual({
+        path: join(dir, 'etcd-c1-20260101T000000Z-rev7.db'),
+        sha256: digest(asSent('content')),
+        size: 544,
+        deleted: [],
+      })
+      expect([modeOf(dir), modeOf(kept.path)]).toEqual(['700', '600'])
+      const name = 'etcd-c1-20260101T000000Z-rev7.db'
+      expect(readdirSync(dir)).toEqual([`.${name}.info`, name])
+      expect(await listSnapshots(session, dir)).toEqual([
+        { name, size: 544, recordedSize: 544, sha256: kept.sha256, release: '3.6.15', proven: true },
+      ])
+    })
 
-  it('deletes the files of a killed attempt and of a discarded snapshot', async () => {
-    const first = await prepareSnapshot(session, folder, 1)
-    writeFileSync(first, 'half')
-    const second = await prepareSnapshot(session, folder, 1)
-    expect(readdirSync(folder)).toHaveLength(1)
-    await discardSnapshot(session, second)
-    expect(readdirSync(folder)).toEqual([])
-    await discardSnapshot(session, join(folder, 'something/else'))
-  })
+    it('keeps every snapshot of the same revision and second, each with its own metadata', async () => {
+      const names = ['20261231T235959Z', '20270101T000000Z', '20270101T000001Z'].map(
+        (time) => `etcd-c1-${time}-rev7.db`,
+      )
+      for (const name of names)
+        expect((await keep(folder, names[0]!, [], asSent(name))).path).toBe(join(folder, name))
+      expect(await listSnapshots(session, folder)).toMatchObject(
+        names.map((name) => ({ name, sha256: digest(asSent(name)) })),
+      )
+    })
 
-  it.each([
-    ['has one changed byte', Buffer.concat([Buffer.from('x'), asSent('content').subarray(1)])],
-    ['is truncated', asSent('content').subarray(0, 20)],
-    [
-      'lacks its last page',
-      Buffer.concat([asSent('x'.repeat(1000)).subarray(0, 512), asSent('x'.repeat(1000)).subarray(-32)]),
-    ],
-    [
-      'has the right digest but does not consist of whole pages',
-      Buffer.concat([Buffer.from('x'), createHash('sha256').update('x').digest()]),
-    ],
-    ['is empty', Buffer.alloc(0)],
-  ])('rejects a snapshot that %s', async (_name, bytes) => {
-    await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
-      /cannot keep the snapshot: the file does not match the checksum that etcd sent with it/,
-    )
-    expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
-  })
+    it('deletes neither the snapshot of an unfinished restore nor its metadata, until the restore has ended', async () => {
+      const nameOf = (day: number): string => `etcd-c1-2026010${day}T000000Z-rev1.db`
+      const withRecords = (...days: number[]) =>
+        days
+          .map(nameOf)
+          .flatMap((name) => [name, `.${name}.info`])
+          .sort()
+      await keep(folder, nameOf(1))
+      await protectSnapshot(session, folder, nameOf(1))
+      await keep(folder, nameOf(2), [nameOf(1)])
+      await keep(folder, nameOf(3), [1, 2].map(nameOf))
+      expect((await listSnapshots(session, folder)).map(({ inUse }) => inUse)).toEqual([true, undefined])
+      await unprotectSnapshots(session, folder)
+      expect(readdirSync(folder).sort()).toEqual(withRecords(1, 3))
+      await keep(folder, nameOf(4), [1, 3].map(nameOf))
+      expect(readdirSync(folder).sort()).toEqual(withRecords(4))
+    })
 
-  it('accepts an intact snapshot, and rejects one that is altered or truncated at any position', async () => {
-    const saved = await prepareSnapshot(session, folder, 1)
-    const pages = fc.uint8Array({ minLength: 1, maxLength: 2000 })
-    const where = fc.nat({ max: 100_000 })
-    await fc.assert(
-      fc.asyncProperty(
-        pages,
-        where,
-        fc.integer({ min: 1, max: 255 }),
-        fc.boolean(),
-        async (of, at, by, cut) => {
-          const whole = asSent(Buffer.from(of).toString('latin1'))
-          writeFileSync(saved, whole)
-          expect(await checkSnapshot(session, saved)).toEqual({ sha256: digest(whole), size: whole.length })
-          const place = at % whole.length
-          const other = Buffer.from(cut ? whole.subarray(0, place) : whole)
-          if (!cut) other[place]! ^= by
-          writeFileSync(saved, other)
-          await expect(checkSnapshot(session, saved)).rejects.toThrow(/the checksum that etcd sent with it/)
-        },
-      ),
-      { numRuns: IS_LONG_RUN ? 10 : 4 },
-    )
-  })
+    it('deletes only the listed files, and never a symlink, a directory or the new snapshot', async () => {
+      const [link, directory, old, unnamed, name] = [1, 2, 3, 4, 5].map(
+        (day) => `etcd-c1-2026010${day}T000000Z-rev1.db`,
+      ) as [string, string, string, string, string]
+      for (const file of [old, unnamed, 'mine.db']) writeFileSync(join(folder, file), '')
+      symlinkSync('mine.db', join(folder, link))
+      mkdirSync(join(folder, directory))
+      const { deleted } = await keep(folder, name, [link, directory, old, name, 'gone.db'])
+      expect(deleted).toEqual([join(folder, old)])
+      for (const file of [link, directory, unnamed, name]) expect(existsSync(join(folder, file))).toBe(true)
+    })
 
-  it('never replaces a file of the same name', async () => {
-    writeFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
-    await keep(folder, 'etcd-c1-20260101T000000Z-rev7.db')
-    await keep(folder, 'a.db')
-    await expect(keep(folder, 'a.db')).rejects.toThrow('already exists')
-    expect(readFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
-  })
-})
+    it('records who took the snapshot, whether its member was compared, and the number to keep', async () => {
+      const saved = await prepareSnapshot(session, folder, 1)
+      writeFileSync(saved, asSent('content'))
+      const more = {
+        compared: false,
+        takenBy: 'deploy',
+        keep: { count: 1000, time: '2026-01-01T00:00:00.000Z' },
+      }
+      const record = { ...(await checkSnapshot(session, saved)), release: '3.6.15', proven: false, ...more }
+      await keepSnapshot(session, { dir: folder, saved, name: 'a.db', deletes: [], record })
+      expect(await listSnapshots(session, folder)).toMatchObject([more])
+    })
+
+    it('reports the free and required space if the disk is too full, and leaves no files', async () => {
+      await expect(prepareSnapshot(session, folder, 1e15)).rejects.toThrow(
+        /cannot take a snapshot: .* has \d+\.\d MiB free, the snapshot needs 953674316\.\d MiB; no member was touched; free some space there, or choose another snapshot-dir/,
+      )
+      expect(readdirSync(folder)).toEqual([])
+    })
+
+    it('deletes the files of a killed attempt and of a discarded snapshot', async () => {
+      const first = await prepareSnapshot(session, folder, 1)
+      writeFileSync(first, 'half')
+      const second = await prepareSnapshot(session, folder, 1)
+      expect(readdirSync(folder)).toHaveLength(1)
+      await discardSnapshot(session, second)
+      expect(readdirSync(folder)).toEqual([])
+      await discardSnapshot(session, join(folder, 'something/else'))
+    })
+
+    it.each([
+      ['has one changed byte', Buffer.concat([Buffer.from('x'), asSent('content').subarray(1)])],
+      ['is truncated', asSent('content').subarray(0, 20)],
+      [
+        'lacks its last page',
+        Buffer.concat([asSent('x'.repeat(1000)).subarray(0, 512), asSent('x'.repeat(1000)).subarray(-32)]),
+      ],
+      [
+        'has the right digest but does not consist of whole pages',
+        Buffer.concat([Buffer.from('x'), createHash('sha256').update('x').digest()]),
+      ],
+      ['is empty', Buffer.alloc(0)],
+    ])('rejects a snapshot that %s', async (_name, bytes) => {
+      await expect(keep(folder, 'etcd-c1-20260101T000000Z-rev7.db', [], bytes)).rejects.toThrow(
+        /cannot keep the snapshot: the file does not match the checksum that etcd sent with it/,
+      )
+      expect(readdirSync(folder).filter((name) => !name.startsWith('.'))).toEqual([])
+    })
+
+    it('accepts an intact snapshot, and rejects one that is altered or truncated at any position', async () => {
+      const saved = await prepareSnapshot(session, folder, 1)
+      const pages = fc.uint8Array({ minLength: 1, maxLength: 2000 })
+      const where = fc.nat({ max: 100_000 })
+      await fc.assert(
+        fc.asyncProperty(
+          pages,
+          where,
+          fc.integer({ min: 1, max: 255 }),
+          fc.boolean(),
+          async (of, at, by, cut) => {
+            const whole = asSent(Buffer.from(of).toString('latin1'))
+            writeFileSync(saved, whole)
+            expect(await checkSnapshot(session, saved)).toEqual({ sha256: digest(whole), size: whole.length })
+            const place = at % whole.length
+            const other = Buffer.from(cut ? whole.subarray(0, place) : whole)
+            if (!cut) other[place]! ^= by
+            writeFileSync(saved, other)
+            await expect(checkSnapshot(session, saved)).rejects.toThrow(/the checksum that etcd sent with it/)
+          },
+        ),
+        { numRuns: IS_LONG_RUN ? 10 : 4 },
+      )
+    })
+
+    it('never replaces a file of the same name', async () => {
+      writeFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'there')
+      await keep(folder, 'etcd-c1-20260101T000000Z-rev7.db')
+      await keep(folder, 'a.db')
+      await expect(keep(folder, 'a.db')).rejects.toThrow('already exists')
+      expect(readFileSync(join(folder, 'etcd-c1-20260101T000000Z-rev7.db'), 'utf8')).toBe('there')
+    })
+  },
+)

@@ -119,13 +119,13 @@ describe('the crash history of an upgraded member', () => {
   })
 })
 
-it('dates the upgrade by the first restart with that version, after any rollback', () => {
+it("the time of a member's upgrade is its first restart with that version, after any rollback", () => {
   const rolled = (version: string) => audit(`etcd-1: rolled, serves ${version}`)
   const entries = [rolled('3.6.15'), rolled('3.5.33'), rolled('3.6.15'), rolled('3.6.15')]
   expect(historyOf(0, entries).upgradedAgoMs).toBe(2 * 3_600_000)
 })
 
-it('parseMemberHistory rejects incomplete output', () => {
+it("parsing a member's crash history rejects incomplete output", () => {
   const whole = output(0, UPGRADED)
   for (const text of ['', whole.replace('END=\n', ''), whole.replace(/^NOW.*\n/, '')])
     expect(parseMemberHistory(text, SUBJECT)).toBeUndefined()

@@ -5,7 +5,7 @@ import { syncDatabase } from '../../src/host/sync-database.js'
 import { localSession, SHELLS } from './local-session.js'
 import { ownFolder } from './private-directory.js'
 
-describe.each(SHELLS)('syncDatabase under $name', ({ argv }) => {
+describe.each(SHELLS)("flushing a member's database to disk under $name", ({ argv }) => {
   it('syncs the database directory, and returns the reason if it is missing or not a directory', async () => {
     const data = ownFolder('data ')
     onTestFinished(() => rmSync(data, { recursive: true, force: true }))

@@ -8,7 +8,7 @@ import { siteOf } from './site.js'
 
 const PROMPTS = 'echo a; read -r _; echo b; read -r request; read -r _; echo c; read -r _'
 
-describe.each(SHELLS)('timeWriteOnHost under $name', ({ argv }) => {
+describe.each(SHELLS)('timing a write with etcdctl on a host under $name', ({ argv }) => {
   const withEtcdctl = (script: string) => {
     const binDir = mkdtempSync(join(tmpdir(), 'time-write-'))
     onTestFinished(() => rmSync(binDir, { recursive: true }))

@@ -4,7 +4,7 @@ import { nextStartVariables } from '../../src/etcd/settings/environment.js'
 import { parseEnvironment } from '../../src/host/parse-facts.js'
 import { localSession, SHELLS } from './local-session.js'
 
-describe.each(SHELLS)('variables with TOKEN in their name, under $name', ({ argv }) => {
+describe.each(SHELLS)('etcd environment variables with TOKEN in their name, under $name', ({ argv }) => {
   const JWT = 'jwt,pub-key=/etc/etcd/jwt.pub,priv-key=/etc/etcd/jwt.key,sign-method=RS256,ttl=1h30m'
   it.each([
     ['ETCD_AUTH_TOKEN', JWT, JWT],
@@ -16,7 +16,7 @@ describe.each(SHELLS)('variables with TOKEN in their name, under $name', ({ argv
     ['ETCD_AUTH_TOKEN', `${JWT} hush`, undefined],
     ['ETCD_AUTH_TOKEN_TTL', 'hush', undefined],
     ['ETCD_DISCOVERY_TOKEN', 'simple', undefined],
-  ])('reads a token setting only if it holds no secret: %s=%s', async (name, value, expected) => {
+  ])('are read from the host only if they hold no secret: %s=%s', async (name, value, expected) => {
     for (const args of [
       ['file', `${name}="${value}"`],
       ['unit', `"${name}=${value}"`],

@@ -19,7 +19,7 @@ const etcd = async (lines: string): Promise<string> => {
   return binary
 }
 
-describe.each(SHELLS)('tryFlags under $name', ({ argv }) => {
+describe.each(SHELLS)('testing flags against the etcd binary under $name', ({ argv }) => {
   const session = localSession(argv, { ...process.env, ETCD_NAME: 'x' })
   const tried = async (lines: string, flags: readonly string[] = []) =>
     tryFlags(session, { binary: await etcd(lines), version: '3.6.14', flags })

@@ -71,7 +71,7 @@ const markerFiles = (leaves?: string, first: Partial<HostObserved> = {}) => {
   return sshTurnMarkers({ desired: w.desired, observed, sites })({ task, members: w.members })
 }
 
-it("host facts include a member's unfinished turn until its marker file is deleted", async () => {
+it("host facts include a member's unfinished rolling step until its marker file is deleted", async () => {
   const turns = markerFiles()
   await turns.save(TURN)
   expect(await markersOn(one)).toEqual([TURN])
@@ -82,7 +82,7 @@ it("host facts include a member's unfinished turn until its marker file is delet
   expect([readdirSync(`${root}/${one}/etcd`), turns.unfinished.size]).toEqual([[], 0])
 })
 
-it('the unfinished turn of a removed member is recorded on a remaining host', async () => {
+it('the unfinished removal of a member is recorded on a remaining host', async () => {
   await markerFiles('a1').save({ ...TURN, act: 'remove' })
   expect(await markersOn(one)).toEqual([])
   expect(await markersOn(two)).toEqual([
@@ -90,13 +90,13 @@ it('the unfinished turn of a removed member is recorded on a remaining host', as
   ])
 })
 
-it('a turn that renames the service is recorded under both names', async () => {
+it('a rolling step that renames the service is recorded under both service names', async () => {
   const adopted = { layout: { ...w.desired.layout, serviceName: 'former' } } as HostObserved['adopted'] & {}
   await markerFiles(undefined, { adopted }).save(TURN)
   expect([await markersOn(one, 'former'), await markersOn(one)]).toEqual([[TURN], [TURN]])
 })
 
-it('a damaged turn marker counts as a turn with all steps pending, and a half-written one is ignored', async () => {
+it('a damaged marker file of a rolling step means that all its work is pending, and a temporary one is ignored', async () => {
   mkdirSync(`${root}/${one}/etcd`)
   for (const file of ['turn', 'turn-a1.part']) writeFileSync(`${root}/${one}/etcd/${file}`, '{"mem')
   expect(await markersOn(one)).toEqual([{ ...TURN, act: 'roll', mayBeDrained: true }])
@@ -118,7 +118,7 @@ it.each([
       '',
     ],
   ],
-])('%s deletes the marker file of an unfinished turn', async (_, command) => {
+])("%s deletes the marker file of a member's unfinished rolling step", async (_, command) => {
   await markerFiles().save(TURN)
   writeFileSync(`${root}/${one}/etcd/restore`, '')
   const [script, ...args] = command()
@@ -127,7 +127,7 @@ it.each([
 })
 
 it.skipIf(process.getuid?.() !== 0).each(SHELLS)(
-  'a confirmation records a pending soak, unless the change was rolled back, under $name',
+  'confirming a change records that the soak period is pending, unless the change was rolled back, under $name',
   async ({ argv }) => {
     const host = oneMember(argv)
     onTestFinished(() => host.remove())

@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { batchWrites } from '../../src/ssh/dial.js'
 
-it('batchWrites sends the writes of one tick together, and flushes the rest at the end', async () => {
+it('socket writes of one event loop tick are sent together, and the rest is flushed at the end', async () => {
   const sent: string[] = []
   const stream = batchWrites(
     new Writable({

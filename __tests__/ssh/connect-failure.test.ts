@@ -38,7 +38,7 @@ const forward = (kind: OpenFailure['kind'], message = ''): ConnectTrouble => ({
   hop: 'ops@bastion:22',
 })
 
-describe('connectFailure', () => {
+describe('explaining a failed SSH connection', () => {
   it.each<[string, ConnectTrouble, RegExp]>([
     [
       'an unknown host name',
@@ -192,7 +192,7 @@ describe('connectFailure', () => {
     expect(sentence(trouble)).toMatch(/[^.]\.$|: chage [-\w ]+ ops$/)
   })
 
-  it('leaves the state for the caller to fill in, and returns an existing Failure unchanged', () => {
+  it("says nothing about the cluster's state, and leaves an already explained error unchanged", () => {
     const failure = connectFailure(new TroubleError(socket('ECONNREFUSED')), place)
     expect(failure.facts.state).toBeUndefined()
     expect(connectFailure(failure, place)).toBe(failure)

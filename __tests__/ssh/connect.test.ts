@@ -28,7 +28,7 @@ const opened = async (server: TestServer, more: Partial<OpenOptions> = {}, user?
   return session
 }
 
-describe('host keys', () => {
+describe('an SSH connection that checks host keys', () => {
   it.each(['ed25519', 'ecdsa', 'rsa'] as const)('connects to a host whose %s key is listed', async (type) => {
     const server = await serve({ hostKeys: [openSshKey(type)] })
     expect((await opened(server)).target).toBe(`root@127.0.0.1:${server.port}`)
@@ -78,7 +78,7 @@ describe('host keys', () => {
     expect((await failureOf(open(server, { knownHosts }))).facts.why).toMatch(/@revoked/)
   })
 
-  it('accept-new accepts an unknown key and reports a working known_hosts line', async () => {
+  it('with accept-new, accepts an unknown key and reports a working known_hosts line', async () => {
     const server = await serve()
     const accepted: string[][] = []
     const onAcceptedKey = (...facts: string[]): void => void accepted.push(facts)
@@ -176,7 +176,7 @@ describe('the SSH login', () => {
   })
 })
 
-describe('connection errors', () => {
+describe('a failed SSH connection', () => {
   const listening = async (onConnection: Parameters<typeof createServer>[1]): Promise<number> => {
     const plain: Server = createServer(onConnection as never)
     await new Promise<void>((resolve) => plain.listen(0, '127.0.0.1', () => resolve()))

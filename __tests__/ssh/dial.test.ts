@@ -113,7 +113,7 @@ describe('ssh-proxy-command', () => {
 
 const target = { user: 'ops', host: 'fd00::7', port: 2222 }
 
-describe('proxyCommandFor', () => {
+describe('token expansion in ssh-proxy-command', () => {
   it.each([
     ['ssh -W %h:%p %r@gate', 'ssh -W fd00::7:2222 ops@gate'],
     ['date +%%s; nc %h %p', 'date +%s; nc fd00::7 2222'],

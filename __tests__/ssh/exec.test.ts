@@ -18,7 +18,7 @@ const run = (script: string, more: object = {}) =>
   session.run({ label: 'try something', script, timeoutMs: 20_000, ...more })
 
 // ssh2 2.0.0 does not close a channel that was ended with unsent data.
-it('closes the session of a command that timed out without reading its large input', async () => {
+it('the SSH session of a command that timed out without reading its large input is closed', async () => {
   const stdin = Buffer.alloc(8 * 1024 * 1024)
   expect((await failureOf(run('sleep 60', { stdin, timeoutMs: 1000 }))).message).toContain(
     'did not end within',

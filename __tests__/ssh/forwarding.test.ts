@@ -51,7 +51,7 @@ const openFailureOf = async (work: Promise<unknown>): Promise<OpenFailure> => {
   return error as OpenFailure
 }
 
-describe('openTcp', () => {
+describe('TCP forwarding over SSH', () => {
   it('forwards data and end-of-stream in both directions', async () => {
     const port = await listen(createTcpServer((socket) => socket.pipe(socket)))
     const stream = await session.openTcp('127.0.0.1', port, 5000)
@@ -110,7 +110,7 @@ const get = (agent: Agent, port: number, tls: boolean): Promise<string> =>
     request.end()
   })
 
-describe('forwardedAgent', () => {
+describe('the HTTP client that connects through SSH', () => {
   const agentFor = (port: number, tls?: ForwardedTls): Agent => {
     const agent = forwardedAgent(session, '127.0.0.1', port, tls)
     cleanups.push(() => agent.destroy())

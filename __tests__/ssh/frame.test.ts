@@ -68,7 +68,7 @@ const answer = fc.oneof(
   fc.constantFrom('', '\n', 'reverted\n:0', 'confirmed\n:0'),
 )
 
-describe('frameReader', () => {
+describe("extracting a command's delimited output (a frame) from login noise", () => {
   it('reads a frame despite surrounding noise and arbitrary chunking', () => {
     fc.assert(
       fc.property(noise, answer, noise, lengths, (before, text, behind, pieces) => {
@@ -128,7 +128,7 @@ describe('frameReader', () => {
       framed('x'.repeat(100)),
       { state: 'whole', texts: ['x'.repeat(100)] },
     ],
-  ])('handles %s', (_name, text, expected) => {
+  ])('returns the right text, or the reason for none, given %s', (_name, text, expected) => {
     for (const pieces of [[1], [5, 60], [10_000]]) {
       expect(read(Buffer.from(text), pieces, 100)).toMatchObject(expected)
     }
@@ -145,7 +145,7 @@ describe('frameReader', () => {
   })
 })
 
-describe('streamReader', () => {
+describe("extracting a command's streamed output from login noise", () => {
   /** Reads the bytes in chunks of these lengths, and returns the frame's text and status. */
   const stream = (bytes: Buffer, lengths: readonly number[]) => {
     const texts: Buffer[] = []

@@ -5,7 +5,7 @@ import { openSshKey, parsed } from './keys.js'
 const first = parsed(openSshKey('ed25519')).getPublicSSH()
 const second = parsed(openSshKey('ed25519')).getPublicSSH()
 
-describe('hostKeyPolicy', () => {
+describe('host key checking', () => {
   it('accept-new accepts one key for a host and rejects a different one in the same run', () => {
     const policy = hostKeyPolicy('', 'accept-new')
     expect(policy.check('node1', 22, first)).toMatchObject({
@@ -17,7 +17,7 @@ describe('hostKeyPolicy', () => {
     expect(policy.check('node1', 2222, second).verdict.kind).toBe('known')
   })
 
-  it('does not apply the accepted key of a host named like a wildcard to other hosts', () => {
+  it('accept-new does not apply the key of a host named like a wildcard to other hosts', () => {
     const policy = hostKeyPolicy('', 'accept-new')
     policy.check('*', 22, first)
     expect(policy.check('node1', 22, second).verdict.kind).toBe('known')

@@ -4,7 +4,7 @@ import { CHACHA } from '../../src/ssh/library.js'
 import { open, targetOf } from './open.js'
 import { startServer } from './server.js'
 
-it('runs a command through a jump host if both hosts allow only ChaCha20', async () => {
+it('a command runs through a jump host if both hosts allow only ChaCha20', async () => {
   const [jump, server] = [await startServer({ cipher: CHACHA }), await startServer({ cipher: CHACHA })]
   onTestFinished(jump.close)
   onTestFinished(server.close)

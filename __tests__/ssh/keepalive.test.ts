@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { failureOf, open } from './open.js'
 import { lineFor, startServer } from './server.js'
 
-it('keeps a connection while the host sends data, even if no ping gets through', async () => {
+it('an SSH connection stays open while the host sends data, even if no keepalive gets through', async () => {
   const server = await startServer()
   const clients: Socket[] = []
   const proxy = createServer((client) => {

@@ -9,7 +9,7 @@ const serve = async (options: TestServerOptions) => {
   return server
 }
 
-it('logs in without a key, also to a jump host and after a reconnect', async () => {
+it('an SSH login without a key works, also to a jump host and after a reconnect', async () => {
   const server = await serve({ keyless: true })
   const session = await open(server, { auth: {}, jumps: [targetOf(server)] })
   await session.reconnect?.()
@@ -20,7 +20,7 @@ it('logs in without a key, also to a jump host and after a reconnect', async () 
   expect(server.attempts).toEqual(['none', 'none', 'none'])
 })
 
-it('verifies the host key before a login without a key', async () => {
+it('an SSH login without a key verifies the host key first', async () => {
   const server = await serve({ keyless: true })
   const knownHosts = lineFor(`[127.0.0.1]:${server.port}`, openSshKey('ed25519'))
   expect((await failureOf(open(server, { auth: {}, knownHosts }))).facts.why).toContain(
@@ -29,7 +29,7 @@ it('verifies the host key before a login without a key', async () => {
   expect(server.attempts).toEqual([])
 })
 
-it('points to the missing key, and not to a legal notice, if the server requires a key', async () => {
+it("a failed SSH login without a key points to the missing key, not to the server's legal notice", async () => {
   const server = await serve({ banner: 'Authorized uses only.' })
   const { why, next } = (await failureOf(open(server, { auth: {} }))).facts
   expect(why).toMatch(/neither a private key nor an agent to log in with; the server accepts publickey$/)
@@ -40,7 +40,7 @@ it('points to the missing key, and not to a legal notice, if the server requires
 it.each([
   ['without', {}],
   ['with', { privateKey: userKey }],
-])('quotes the denial of an access policy, %s a key', async (_name, auth) => {
+])("a failed SSH login quotes the denial of the server's access policy, %s a key", async (_name, auth) => {
   const banner = 'tailscale: tailnet policy does not permit you to SSH to this node'
   const { why, next } = (await failureOf(open(await serve({ deniesAll: true, banner }), { auth }))).facts
   expect(why).toContain(banner)

@@ -23,7 +23,7 @@ const entry = `ssh-ed25519 ${blob.toString('base64')}`
 const verdictOf = (text: string, host: string, port = 22, shown = blob) =>
   checkHostKey(parseKnownHosts(text).entries, host, port, shown).kind
 
-describe('checkHostKey', () => {
+describe('looking up a host key in known_hosts', () => {
   it.each([
     ['a plain name', `node1 ${entry}`, 'node1', 22, 'known'],
     [
@@ -76,7 +76,7 @@ describe('checkHostKey', () => {
     ['a @cert-authority entry, which never matches', `@cert-authority * ${entry}`, 'node1', 22, 'unknown'],
     ['a commented-out entry', `# node1 ${entry}`, 'node1', 22, 'unknown'],
     ['an empty file', '', 'node1', 22, 'unknown'],
-  ] as const)('handles %s', (_name, text, host, port, kind) => {
+  ] as const)('classifies the key correctly given %s', (_name, text, host, port, kind) => {
     expect(verdictOf(text, host, port)).toBe(kind)
   })
 
@@ -94,7 +94,7 @@ describe('checkHostKey', () => {
   })
 })
 
-describe('parseKnownHosts', () => {
+describe('parsing known_hosts', () => {
   it('reports a key truncated at any position as damaged, never as a different key', () => {
     for (const whole of [blob, ecdsa, rsa]) {
       const line = knownHostsLine('node1', 22, whole)
@@ -182,7 +182,7 @@ describe('compatibility with ssh-keygen', () => {
   })
 })
 
-describe('hostKeyAlgorithms', () => {
+describe('choosing host key algorithms', () => {
   it('prefers the listed key types, and never offers SHA-1', () => {
     const text = `node1 ${entry}\n${knownHostsLine('node2', 22, ecdsa)}`
     const typesOf = (host: string) =>

@@ -47,7 +47,7 @@ const RIGHT = { code: 3, stdout: 'reverted\n', stderr: 'word\n' }
 
 const has = (shell: string): boolean => spawnSync(shell, ['-c', ':']).error === undefined
 
-describe('command results on a noisy login', () => {
+describe('command results on a host whose login prints extra output', () => {
   const noises: readonly [name: string, options: () => TestServerOptions][] = [
     ['a line from a startup file', () => ({ loginShell: shellThat('echo Welcome') })],
     [
@@ -145,7 +145,7 @@ describe('command results on a noisy login', () => {
     expect(await host.run({ label: 'x', script: SCRIPT, timeoutMs: 20_000 })).toEqual(RIGHT)
   })
 
-  it('do not mark a held command as ready because a startup file prints "ready"', async () => {
+  it('do not count a long-running command as ready because a startup file prints "ready"', async () => {
     const host = await session({ loginShell: shellThat('printf "ready\\nready\\n"') })
     const failure = await failureOf(host.hold({ label: 'x', script: 'sleep 60', timeoutMs: 3000 }))
     expect(failure.facts.why).toBe('it was not ready within 3.0 s; the host printed: ready / ready')

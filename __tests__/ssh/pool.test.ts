@@ -40,7 +40,7 @@ const relay = async (choose: (turn: number) => TestServer) => {
   return { sockets, listing }
 }
 
-it('logs in only once if sshd allows the default of ten sessions', async () => {
+it('the SSH connection pool logs in only once if sshd allows the default of ten sessions', async () => {
   const server = await serve({})
   const session = await logIn(server)
   await Promise.all([hold(session), hold(session), hold(session)])
@@ -48,18 +48,21 @@ it('logs in only once if sshd allows the default of ten sessions', async () => {
   expect(server.attempts).toEqual(['signature'])
 })
 
-it.each([1, 2, 3])('runs commands alongside three held commands with MaxSessions %i', async (maxSessions) => {
-  const server = await serve({ maxSessions })
-  const session = await logIn(server)
-  await Promise.all([hold(session), hold(session), hold(session)])
-  const texts = Array.from({ length: 12 }, (_, index) => String(index))
-  expect(await Promise.all(texts.map((text) => echo(session, text)))).toEqual(texts)
-  expect(server.attempts.length).toBeLessThanOrEqual(8)
-  await session.close()
-  await vi.waitFor(() => expect(server.connections()).toBe(0), { timeout: 15_000 })
-})
+it.each([1, 2, 3])(
+  'the SSH connection pool runs commands alongside three long-running ones with MaxSessions %i',
+  async (maxSessions) => {
+    const server = await serve({ maxSessions })
+    const session = await logIn(server)
+    await Promise.all([hold(session), hold(session), hold(session)])
+    const texts = Array.from({ length: 12 }, (_, index) => String(index))
+    expect(await Promise.all(texts.map((text) => echo(session, text)))).toEqual(texts)
+    expect(server.attempts.length).toBeLessThanOrEqual(8)
+    await session.close()
+    await vi.waitFor(() => expect(server.connections()).toBe(0), { timeout: 15_000 })
+  },
+)
 
-it('opens an additional connection through the jump host without logging in to the jump host again', async () => {
+it('the SSH connection pool adds a connection through the jump host without logging in to the jump host again', async () => {
   const [jump, server] = [await serve({ maxSessions: 0 }), await serve({ maxSessions: 1 })]
   const knownHosts = `${jump.knownHosts}\n${server.knownHosts}`
   const session = await logIn(server, { jumps: [targetOf(jump)], knownHosts })
@@ -69,7 +72,7 @@ it('opens an additional connection through the jump host without logging in to t
   expect(jump.forwarded().length).toBe(server.attempts.length)
 })
 
-it('opens no additional connection to a server that allows no sessions', async () => {
+it('the SSH connection pool adds no connection to a server that allows no sessions', async () => {
   const limits = { maxSessions: 1 }
   const server = await serve(limits)
   const session = await logIn(server)
@@ -82,7 +85,7 @@ it('opens no additional connection to a server that allows no sessions', async (
   expect(server.attempts).toEqual(['signature'])
 })
 
-it('reports a failed additional login, does not retry it, and uses the next free session', async () => {
+it('the SSH connection pool reports a failed additional login, does not retry it, and uses the next free session', async () => {
   const users = { root: parsed(userKey) }
   const server = await serve({ maxSessions: 1, users })
   const session = await logIn(server)
@@ -99,7 +102,7 @@ it('reports a failed additional login, does not retry it, and uses the next free
   expect(server.attempts).toEqual(['signature', 'signature', 'none', 'publickey'])
 })
 
-it('does not log in to another machine behind the same address, even if its key is listed', async () => {
+it('the SSH connection pool does not log in to another machine behind the same address, even if its key is listed', async () => {
   const [one, other] = [await serve({ maxSessions: 1 }), await serve({})]
   const { listing } = await relay((turn) => (turn === 1 ? one : other))
   const session = await logIn(listing(one, other))
@@ -109,7 +112,7 @@ it('does not log in to another machine behind the same address, even if its key 
   expect(other.attempts).toEqual([])
 })
 
-it('replaces a lost additional connection, but never the first connection', async () => {
+it('the SSH connection pool replaces a lost additional connection, but never the first connection', async () => {
   const server = await serve({ maxSessions: 1 })
   const { sockets, listing } = await relay(() => server)
   const session = await logIn(listing(server))

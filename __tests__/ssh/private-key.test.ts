@@ -7,7 +7,7 @@ const locked = openSshKey('ecdsa', 'open sesame')
 const publicLine = `ssh-ed25519 ${parsed(plain).getPublicSSH().toString('base64')} me@here`
 const lines = plain.trim().split('\n')
 
-describe('checkPrivateKey', () => {
+describe('validation of an SSH private key', () => {
   it.each([
     ['its original formatting', plain, ''],
     ['no trailing newline', plain.trimEnd(), ''],

@@ -46,7 +46,7 @@ const started = async (count: number): Promise<void> => {
   await run('true')
 }
 
-describe('session.run', () => {
+describe('running a command over SSH', () => {
   it('reads an exit status that arrives together with the reply to the exec request', async () => {
     const quick = await startServer({ instantExit: { label: 'try something', code: 6 } })
     const session = await open(quick)

@@ -15,7 +15,7 @@ afterEach(() => server.close())
 const serve = async (options: TestServerOptions): Promise<TestServer> => (server = await startServer(options))
 
 it.each(['ed25519', 'ecdsa', 'rsa'] as const)(
-  'logs in with an %s key in a single authentication request',
+  'the SSH client logs in with an %s key in a single authentication request',
   async (type) => {
     const privateKey = openSshKey(type)
     const session = await open(await serve({ users: { root: parsed(privateKey) } }), { auth: { privateKey } })
@@ -24,14 +24,14 @@ it.each(['ed25519', 'ecdsa', 'rsa'] as const)(
   },
 )
 
-it('queries the accepted methods on a second connection if the key is rejected', async () => {
+it('the SSH client queries the accepted methods on a second connection if the key is rejected', async () => {
   const other = parsed(openSshKey('ed25519'))
   const failure = await failureOf(open(await serve({ users: { root: other } })))
   expect(failure.facts.why).toMatch(/login as root was refused: .*; the server accepts publickey/)
   expect(server.attempts).toEqual(['signature', 'none', 'publickey'])
 })
 
-it('falls back to a login without a key if the server allows it', async () => {
+it('the SSH client falls back to a login without a key if the server allows it', async () => {
   const session = await open(await serve({ keyless: true }))
   await session.close()
   expect(server.attempts).toEqual(['signature', 'none'])
@@ -80,7 +80,7 @@ const echo = (text: string, more: object = {}) => ({
   ...more,
 })
 
-it('runs commands in sessions that were opened in advance', async () => {
+it('the SSH client runs commands in spare sessions that it opened in advance', async () => {
   const { session, limits } = await logged(10)
   limits.maxSessions = 0
   const texts = Array.from({ length: SPARES }, (_, index) => String(index))
@@ -90,7 +90,7 @@ it('runs commands in sessions that were opened in advance', async () => {
   expect(failure.facts.why).toMatch(/^sshd kept refusing a new session/)
 })
 
-it('sends short input together with its command, in one round trip', async () => {
+it('the SSH client sends short input together with its command, in one round trip', async () => {
   const server = await startServer({})
   const trips = { count: 0 }
   const proxy = await delayProxy({ host: '127.0.0.1', port: server.port }, 100, trips)
@@ -104,7 +104,7 @@ it('sends short input together with its command, in one round trip', async () =>
   }
 })
 
-it('replaces spare sessions after using them', async () => {
+it('the SSH client replaces its pre-opened sessions after using them', async () => {
   const { server, session, limits } = await logged(10)
   await session.run(echo('1'))
   await spare(server, session, SPARES)
@@ -114,7 +114,7 @@ it('replaces spare sessions after using them', async () => {
 })
 
 it.each([1, 2])(
-  'runs commands if the server allows only %i sessions, and stops requesting spare ones',
+  'the SSH client runs commands if the server allows only %i sessions, and stops opening sessions in advance',
   async (limit) => {
     const { server, session } = await logged(limit)
     for (const text of ['1', '2', '3', '4']) {
@@ -127,14 +127,14 @@ it.each([1, 2])(
   },
 )
 
-it('opens a new session if the server has closed the idle spare sessions', async () => {
+it('the SSH client opens a new session if the server has closed the idle pre-opened ones', async () => {
   const { server, session } = await logged(10)
   server.closeIdle()
   await roundTrip(session)
   expect((await session.run(echo('1'))).stdout).toBe('1\n')
 })
 
-it('reports an unknown outcome, and does not resend, if a spare session closes while a command is in flight', async () => {
+it('the SSH client reports an unknown outcome, and does not resend, if a pre-opened session closes during a command', async () => {
   const { server, session } = await logged(10)
   const before = server.commands.length
   server.closeIdle()
@@ -147,7 +147,7 @@ it('reports an unknown outcome, and does not resend, if a spare session closes w
   expect(server.commands.length).toBeLessThanOrEqual(before + 1)
 })
 
-it('reports a lost connection as such when spare sessions are open', async () => {
+it('the SSH client reports a lost connection as such while it has pre-opened sessions', async () => {
   const { server, session } = await logged(10)
   server.cut()
   expect((await failureOf(session.run(echo('1')))).facts.why).toMatch(/connection/)

@@ -97,7 +97,7 @@ describe('jump hosts', () => {
   })
 })
 
-describe('openAll', () => {
+describe('connecting to all hosts', () => {
   it('lists all failed hosts in one error, and closes the other connections', async () => {
     const [good, wrongKey, unknown] = [await serve(), await serve(bastions), await serve()]
     const options = optionsFor(good, { knownHosts: together(good, wrongKey) })
@@ -109,14 +109,14 @@ describe('openAll', () => {
     await none(good)
   })
 
-  it('records the name and address of a host that fails, for merging', async () => {
+  it('records the name and address of a host that fails, so that similar errors can be merged', async () => {
     const [known, unknown] = [await serve(), await serve()]
     const { facts } = await failureOf(openAll(members(unknown), optionsFor(known)))
     expect(facts.hosts).toEqual([{ where: facts.where, name: 'etcd-1', address: '127.0.0.1' }])
   })
 })
 
-describe('a first command that is sent with the login', () => {
+describe('a command that is run ahead of time during the SSH login', () => {
   const open = async (script: string) => {
     const folder = await mkdtemp(join(tmpdir(), 'first-command-'))
     onTestFinished(() => rm(folder, { recursive: true }))
@@ -130,7 +130,7 @@ describe('a first command that is sent with the login', () => {
     return async (changed = {}) => (await session!.run({ ...firstCommand, ...changed })).stdout
   }
 
-  it('returns the result from login time, but only once', async () => {
+  it('returns its stored result on the first request, and runs again on the second', async () => {
     const run = await open('cat "$1"')
     expect([await run(), await run()]).toEqual(['at login', 'later'])
   })
@@ -140,8 +140,11 @@ describe('a first command that is sent with the login', () => {
     expect([await run({ args: ['/dev/null'] }), await run()]).toEqual(['', 'later'])
   })
 
-  it.each(['exit 1', 'sleep 60'])('runs again after "%s", which does not fail the login', async (trouble) => {
-    const run = await open(`grep later "$1" || ${trouble}`)
-    expect(await run()).toBe('later\n')
-  })
+  it.each(['exit 1', 'sleep 60'])(
+    'does not fail the login if it hits "%s", and runs again on request',
+    async (trouble) => {
+      const run = await open(`grep later "$1" || ${trouble}`)
+      expect(await run()).toBe('later\n')
+    },
+  )
 })

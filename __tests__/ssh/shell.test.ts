@@ -84,7 +84,7 @@ const through = (
 
 const PRINT = String.raw`for arg; do printf '%s\001' "$arg"; done`
 
-describe('commandLine', () => {
+describe('the command line that is sent over SSH', () => {
   it.each(LOGIN_SHELLS)('passes arguments through %s byte for byte', (shell) => {
     fc.assert(
       fc.property(fc.array(any, { maxLength: 4 }), (args) => {
@@ -130,7 +130,7 @@ describe('commandLine', () => {
     expect(through(shell, { script: PRINT, args })).toBe(`${args.join('\x01')}\x01`)
   })
 
-  it.each(HOST_SHELLS)('frames every kind of output if sh is %s', (sh) => {
+  it.each(HOST_SHELLS)('delimits every kind of output if sh is %s', (sh) => {
     const script = 'printf "%s\\n" one two; printf %s three'
     expect(through('dash', { script }, 'answer', sh)).toBe('one\ntwo\nthree')
     expect(through('dash', { script }, 'stream', sh)).toBe('one\ntwo\nthree')

@@ -31,7 +31,7 @@ afterAll(() => server.close())
 const ask = (as: Partial<TlsClient> = {}, path = '/version', address = '127.0.0.1'): Promise<number> =>
   httpsStatus(localSession(), { address, port, path }, { ...certificates.client, ca: certificates.ca, ...as })
 
-describe('httpsStatus with a client certificate', () => {
+describe('an HTTPS request through SSH with a client certificate', () => {
   it('returns the HTTP status, and sends a new request each time', async () => {
     const before = came.length
     expect(await ask()).toBe(200)

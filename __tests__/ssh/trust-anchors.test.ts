@@ -72,7 +72,7 @@ describe.each<[string, (port: number, ca: string) => Promise<unknown>]>([
     await expect(ask(await serve(pair), ours.certPem).then(() => 'accepted')).resolves.toBe('accepted')
   })
 
-  it.each(REJECTED)('rejects %s', async (_name, ca, served, reason) => {
+  it.each(REJECTED)('rejects the server in the case of %s', async (_name, ca, served, reason) => {
     await expect(ask(await serve(served), ca.certPem)).rejects.toThrow(reason)
   })
 })
@@ -80,12 +80,12 @@ describe.each<[string, (port: number, ca: string) => Promise<unknown>]>([
 it.each([
   ['intermediate', ours],
   ['root', root],
-])('reads the whole chain of an endpoint with the %s CA', async (_, { certPem }) => {
+])("an endpoint's whole certificate chain is read if the %s CA is trusted", async (_, { certPem }) => {
   const endpoint = `https://${address}:${await serve(pair)}`
   expect(await certificateAtEndpoint(endpoint, { ca: certPem })).toBe(pair.cert)
 })
 
-it('reads the expired chain of an endpoint, unless another CA has issued it', async () => {
+it("an endpoint's expired certificate chain is still read, unless another CA has issued it", async () => {
   const expired = pairFrom(ours, address, 0)
   const endpoint = `https://${address}:${await serve(expired)}`
   expect(await certificateAtEndpoint(endpoint, { ca: ours.certPem })).toBe(expired.cert)

@@ -30,7 +30,7 @@ const serving = async (options: TlsOptions = {}): Promise<number> => {
 const ask = (port: number, ca = certificates.ca, address = '127.0.0.1'): Promise<void> =>
   verifyServer(localSession(), { address, port }, ca)
 
-describe('verifyServer', () => {
+describe("verifying a server's TLS certificate", () => {
   it.each<TlsOptions>([{}, { maxVersion: 'TLSv1.2' }])(
     'accepts a trusted server, whichever clients that server accepts (%j)',
     async (options) => {

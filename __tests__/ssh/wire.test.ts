@@ -69,7 +69,7 @@ describe('an SSH certificate', () => {
   })
 })
 
-describe('explainCertificateLogin', () => {
+describe('the error for a rejected SSH certificate', () => {
   const words = (more: readonly string[], user = 'root') => {
     const read = readSshCertificate(ca.sign('ed25519', more).certificate)
     return explainCertificateLogin({ user, certificates: read ? [read] : [] })

@@ -43,7 +43,7 @@ const WAYS: readonly (readonly [string, (session: HostSession) => Promise<unknow
   ['openTcp', (session) => session.openTcp('10.0.0.1', 2379, 1000)],
 ]
 
-describe.each(WAYS)('withCancellation: %s', (_, way) => {
+describe.each(WAYS)('a cancellable SSH session (%s)', (_, way) => {
   it('passes results and errors through until the run is cancelled', async () => {
     const { session, started } = hosted()
     const result = way(session)
