@@ -33,7 +33,7 @@ const surveyed = async (network: Network, serving = ['1', '2', '3']) => {
   return { result: rules?.find(({ kind }) => kind === 'client-port')?.result, findings }
 }
 
-it('warns about the one member whose client port is closed', async () => {
+it('a health check warns about the one member whose client port is closed', async () => {
   expect((await surveyed((_, to) => (to === 2 ? REJECTED : 'open'))).findings).toMatchInlineSnapshot(`
     [
       {
@@ -61,11 +61,11 @@ it.each<[string, Network, string]>([
     (_, to) => (to === 2 ? new OpenFailure('failed', 'Permission denied') : 'open'),
     'not checked',
   ],
-])('does not warn about a closed client port if %s', async (_, network, result) => {
+])('a health check does not warn about a closed client port if %s', async (_, network, result) => {
   expect(await surveyed(network)).toEqual({ result, findings: [] })
 })
 
-it('does not blame the firewall for a member that is down or was starting', async () => {
+it('a health check does not blame the firewall for a member that is down or was starting', async () => {
   expect((await surveyed((_, to) => (to === 2 ? REJECTED : 'open'), ['1', '3'])).findings).toEqual([])
   let attempts = 0
   expect((await surveyed((_, to) => (to === 2 && ++attempts <= 2 ? REJECTED : 'open'))).findings).toEqual([])

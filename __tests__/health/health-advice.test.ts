@@ -127,7 +127,7 @@ describe('the advice for an unhealthy cluster', () => {
   })
 })
 
-describe('a cluster that passes the probe and denies everything else', () => {
+describe('a cluster that passes etcdctl endpoint health but denies all other requests', () => {
   const denied = ['etcd-1 did not return its status', 'the alarms could not be read'].map((what) => ({
     kind: 'authentication' as const,
     text: `${what}: etcdserver: user name not found`,
@@ -144,7 +144,7 @@ describe('a cluster that passes the probe and denies everything else', () => {
     expect(distinctProblems([...denied, down, down])).toEqual([denied[0], down, down]))
 })
 
-describe('problemKindOfError', () => {
+describe('classifying an etcdctl error', () => {
   it.each([
     ['remote error: tls: unknown certificate authority', 'tls'],
     ['x509: certificate signed by unknown authority', 'tls'],
@@ -153,5 +153,7 @@ describe('problemKindOfError', () => {
     ['etcdserver: permission denied', 'authentication'],
     ['open /etc/kubernetes/ssl/etcd-key.pem: permission denied', 'down'],
     ['context deadline exceeded', 'down'],
-  ] as const)('classifies "%s"', (said, kind) => expect(problemKindOfError(said, 'down')).toBe(kind))
+  ] as const)('tells whether "%s" is a TLS problem, an authentication problem or an outage', (said, kind) =>
+    expect(problemKindOfError(said, 'down')).toBe(kind),
+  )
 })

@@ -160,7 +160,7 @@ describe('the health rules for hosts', () => {
     ['a member that answers after a brief freeze', { rows: ['state|7|T'] }],
     ['a member that has started since its service was read', { unit: STOPPED }],
     ['a slow reply', { gotMs: 1e6 + 14_000 }],
-  ])('pass %s', (_, output) => {
+  ])('find no problem with %s', (_, output) => {
     const rules = withSecond(output).rules.filter(({ kind }) => KINDS.includes(kind))
     expect(rules.map(({ result }) => result)).toEqual(KINDS.map(() => 'passed'))
   })
@@ -199,7 +199,7 @@ describe('the health rules for hosts', () => {
       ['data-missing', 'disk-full'],
     ],
     ['without root', withoutHostSignals('this needs root'), KINDS],
-  ])('report what they cannot check %s', (_, signals, kinds) => {
+  ])('are marked "not checked" where they cannot run on a host %s', (_, signals, kinds) => {
     const { rules } = verdictOn({ members: [hostWith(), signals, hostWith()] })
     const unchecked = rules.filter(({ kind, result }) => KINDS.includes(kind) && result === 'not checked')
     expect(unchecked.map(({ kind }) => kind)).toEqual(kinds)
@@ -255,8 +255,11 @@ it.each<[string, HostOutput, boolean]>([
   ['an unreadable config file', { hasUnknownPaths: true }, false],
   ['a file system without a size', { disk: '0 0 0 0' }, false],
   ['a disk that does not respond', { read: [] }, true],
-])('lists rules as not checked for %s, and warns only if that is unexpected', (_, output, warns) => {
-  const { findings, unchecked } = withSecond(output)
-  expect(unchecked).toBeDefined()
-  expect(findings).toMatchObject(warns ? [{ kind: 'unchecked', members: [nameOf(1)] }] : [])
-})
+])(
+  'a health check lists host rules as not checked for %s, and warns only if that is unexpected',
+  (_, output, warns) => {
+    const { findings, unchecked } = withSecond(output)
+    expect(unchecked).toBeDefined()
+    expect(findings).toMatchObject(warns ? [{ kind: 'unchecked', members: [nameOf(1)] }] : [])
+  },
+)

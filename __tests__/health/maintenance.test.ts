@@ -17,7 +17,7 @@ it.each([
   ['an alarm is raised', FULL, true],
   ['no member serves', allFailWith('context deadline exceeded'), false],
   ['the login is refused', allFailWith('etcdserver: user name is empty'), false],
-])('hasQuorum tells whether a read was served if %s', (_, answers, expected) => {
+])('a cluster counts as having a quorum only if a read was served: %s', (_, answers, expected) => {
   expect(hasQuorum(verdictOn({}, answers))).toBe(expected)
 })
 
@@ -27,6 +27,9 @@ it.each([
   ['a member is down during a backup', { operation: 'backup' }, DOWN, false],
   ['an alarm is raised during a deploy', { operation: 'deploy' }, FULL, false],
   ['no run holds the lock', undefined, good, false],
-])('isOnlyMaintenance tells whether a run explains all errors if %s', (_, otherRun, answers, expected) => {
-  expect(isOnlyMaintenance(reportedVerdict(verdictOn({ otherRun }, answers)))).toBe(expected)
-})
+])(
+  'a failed health check counts as maintenance only if another run explains all its errors: %s',
+  (_, otherRun, answers, expected) => {
+    expect(isOnlyMaintenance(reportedVerdict(verdictOn({ otherRun }, answers)))).toBe(expected)
+  },
+)

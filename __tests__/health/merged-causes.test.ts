@@ -7,7 +7,7 @@ import { verdictOn } from './signals.fixture.js'
 
 const run = { inputs: { desired: { health: { timeoutMs: 0 }, endpoints: [] } } } as unknown as Run
 
-it('prints one cause for members whose errors differ only in their address', () => {
+it('a failed health check prints one cause for members whose errors differ only in their address', () => {
   const answers = withEndpoint(0, (one) => one)
   const endpoints = answers.endpoints.map((one, index) => {
     const refused = failed(`dial tcp 10.0.0.${index + 1}:2379: connection refused`)

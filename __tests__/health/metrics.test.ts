@@ -108,7 +108,7 @@ it.each<[string, Figures]>([
       leaders: 20,
     },
   ],
-])('the metrics are read once and give no finding with %s', async (_, first) => {
+])('a health check reads the metrics only once and finds no problem with %s', async (_, first) => {
   const { found, rereads, verdict } = await check({ first })
   expect([found, rereads, verdict.unchecked]).toEqual([[], 0, undefined])
 })
@@ -209,20 +209,23 @@ it.each<[string, Scene, ...string[]]>([
 it.each<[string, Figures, string]>([
   ['idle', {}, 'not checked'],
   ['writing', { fast: 330 }, 'passed'],
-])('does not warn about a disk that was slow earlier, while the member is %s', async (_, later, result) => {
-  const { found, verdict } = await check({
-    first: { uptimeSeconds: 60, fast: 300, slow: 40, stalled: 4 },
-    later,
-  })
-  expect([found, verdict.rules.find(({ kind }) => kind === 'slow-disk')?.result]).toEqual([[], result])
-})
+])(
+  'a health check does not warn about a disk that was slow earlier, while the member is %s',
+  async (_, later, result) => {
+    const { found, verdict } = await check({
+      first: { uptimeSeconds: 60, fast: 300, slow: 40, stalled: 4 },
+      later,
+    })
+    expect([found, verdict.rules.find(({ kind }) => kind === 'slow-disk')?.result]).toEqual([[], result])
+  },
+)
 
-it('does not evaluate long round trips without knowing the election timeout', async () => {
+it('a health check does not evaluate long round trips without knowing the election timeout', async () => {
   const { found, verdict } = await check({ from: 'endpoints', first: { slowProbes: 9 } })
   expect([found, uncheckedItems(verdict)]).toEqual([[], ['network speed (the election timeout is unknown)']])
 })
 
-it('lists the rules that it could not check without metrics', async () => {
+it('a health check lists the rules that it could not check without metrics', async () => {
   const { verdict } = await check({ isUnreadable: true, answers: withStatus(2, { dbSizeQuota: undefined }) })
   expect(verdict.healthy).toBe(true)
   expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([
@@ -238,7 +241,7 @@ it('lists the rules that it could not check without metrics', async () => {
   ])
 })
 
-it('reuses the metrics that the probe has downloaded', async () => {
+it('a health check reuses the metrics that its probe has downloaded', async () => {
   let downloads = 0
   const source = metricsFromProbe(async () => ({
     kind: 'answered',
@@ -249,7 +252,7 @@ it('reuses the metrics that the probe has downloaded', async () => {
   expect([await source.first(), downloads]).toMatchObject([ok({ text: metricsText() }), 1])
 })
 
-it("reads an endpoint's metrics over one connection, uses the member's clock, and rejects invalid replies", async () => {
+it("reading an endpoint's metrics uses one connection and the member's clock, and rejects invalid replies", async () => {
   const proxy = gzipSync('etcd_server_has_leader 0')
   const bodies = [gzipSync(metricsText()), proxy, proxy.subarray(0, 15), gzipSync(Buffer.alloc(5e6))]
   const clients = new Set<unknown>()

@@ -37,7 +37,7 @@ it('the advice mentions the firewall if the runner gets no answer from an endpoi
   expect(healthAdvice(verdict, { askedFrom: 'runner' })).toBe(verdict.findings[0]?.next)
 })
 
-it('does not point to the journal of a host that a check without root cannot reach', () => {
+it('the advice does not point to the journal of a host that a check without root cannot reach', () => {
   const ports = [
     {
       name: 'a',
@@ -51,7 +51,7 @@ it('does not point to the journal of a host that a check without root cannot rea
   )
 })
 
-it('advises disarming the alarm of a removed member before deleting any history', () => {
+it('the advice is to disarm the alarm of a removed member before deleting any history', () => {
   const findingFor = (memberId: string) =>
     verdictOn({}, withAlarms({ memberId, alarm: 'NOSPACE' })).findings[0]
   expect(findingFor('abc')).toMatchObject({
@@ -61,7 +61,7 @@ it('advises disarming the alarm of a removed member before deleting any history'
   expect(findingFor(IDS[0]!)?.next).toMatch(/^run the defrag operation/)
 })
 
-it('advises an operation for the most serious problem, unless the advice warns against changes', () => {
+it('a failed health check suggests defrag for NOSPACE, diagnose for latency, and no command for CORRUPT', () => {
   const runFor = (verdict: ReturnType<typeof verdictOn>) =>
     healthNextStep(verdict, { askedFrom: 'hosts' }).nextRun
   const alarmed = (alarm: string) => verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm }))
@@ -72,7 +72,7 @@ it('advises an operation for the most serious problem, unless the advice warns a
   })
 })
 
-it('reports only the released fields of findings', () => {
+it('reported health findings contain no internal fields', () => {
   const answers = {
     ...withStatus(1, { leader: '' }),
     alarms: withAlarms({ memberId: '', alarm: 'NOSPACE' }).alarms,

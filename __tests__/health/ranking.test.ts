@@ -44,8 +44,8 @@ const kindsIn = ({ findings }: HealthVerdict) => findings.map(({ kind }) => kind
 const stepsIn = ({ findings }: HealthVerdict) => [...new Set(findings.map(({ next }) => next))]
 const adviceOn = (verdict: HealthVerdict) => healthAdvice(verdict, { askedFrom: 'hosts' })
 
-describe('a cause', () => {
-  it('comes before its symptoms, which take its next step', () => {
+describe('a root cause among the health findings', () => {
+  it('is listed before its symptoms, and its advice replaces theirs', () => {
     const verdict = verdictOn({ members: [{}, STOPPED] }, DOWN)
     expect(kindsIn(verdict)).toEqual(['stopped', 'down'])
     expect(stepsIn(verdict)).toEqual([`run systemctl start etcd on ${nameOf(1)}`])
@@ -78,19 +78,22 @@ describe('a defragmentation', () => {
   })
 })
 
-describe('a learner', () => {
+describe('a learner in a health check', () => {
   const listed = withMembers([member(0), { ...member(1), isLearner: true }, member(2)])
   const { status } = withStatus(1, { isLearner: true }).endpoints[1]!
   const endpoints = DOWN.endpoints.with(1, { ...DOWN.endpoints[1]!, status })
 
-  it.each(['hosts', 'endpoints'] as const)('that runs gets the advice to deploy, from %s', (from) => {
-    const verdict = verdictOn({ from }, { ...listed, endpoints })
-    expect(kindsIn(verdict)).toEqual(['members', 'down'])
-    expect(stepsIn(verdict)).toEqual([adviceOn(verdict)])
-    expect(adviceOn(verdict)).toContain('the plan operation')
-  })
+  it.each(['hosts', 'endpoints'] as const)(
+    'gets the advice to run a plan if it is running, in a check through %s',
+    (from) => {
+      const verdict = verdictOn({ from }, { ...listed, endpoints })
+      expect(kindsIn(verdict)).toEqual(['members', 'down'])
+      expect(stepsIn(verdict)).toEqual([adviceOn(verdict)])
+      expect(adviceOn(verdict)).toContain('the plan operation')
+    },
+  )
 
-  it('that does not answer keeps the advice for a member that is down', () => {
+  it('gets the advice for a member that is down if it does not answer', () => {
     expect(adviceOn(verdictOn({}, { ...listed, endpoints: DOWN.endpoints }))).toContain('journalctl')
   })
 })
@@ -125,7 +128,7 @@ describe('behind a load balancer, a missing peer connection', () => {
     ])
   })
 
-  it('is reported for the observer if the other member has answered', () => {
+  it('is reported for the endpoint that lacks the connection if the other member has answered', () => {
     expect(findingsIf(2, [IDS[1]!])).toMatchObject([{ kind: 'peer-link', members: [BALANCER] }])
   })
 })
@@ -152,7 +155,7 @@ describe('a diagnosis', () => {
   })
 })
 
-describe("another run's lock", () => {
+describe('a lock that another run holds during a health check', () => {
   const otherRun = {
     run: 'https://ci/7',
     actor: 'octocat',
@@ -166,7 +169,7 @@ describe("another run's lock", () => {
     enforceFailOn(run)
   }
 
-  it('is the warning maintenance on a healthy cluster', () => {
+  it('gives only a "maintenance" warning on a healthy cluster', () => {
     expect(verdictOn({ otherRun })).toMatchObject({
       healthy: true,
       findings: [
@@ -180,7 +183,7 @@ describe("another run's lock", () => {
     })
   })
 
-  it('leads the failure of a check that finds a stopped member, and advises no repair', () => {
+  it('is reported first if a member is stopped, with the advice to wait instead of repairing', () => {
     const verdict = verdictOn({ otherRun, members: [{}, STOPPED] }, DOWN)
     expect([verdict.healthy, kindsIn(verdict), stepsIn(verdict)]).toEqual([
       false,
@@ -210,13 +213,13 @@ describe("another run's lock", () => {
     expect(adviceOn(verdict)).toBe(`run systemctl start etcd on ${nameOf(1)}`)
   })
 
-  it('does not hide a cause that no run brings about', () => {
+  it('does not hide a problem that no run causes, such as a frozen process', () => {
     const verdict = verdictOn({ otherRun, members: [{}, FROZEN] }, DOWN)
     expect(kindsIn(verdict)).toEqual(['frozen', 'down', 'maintenance'])
     expect(adviceOn(verdict)).toMatch(/resume the process.*let that run finish/)
   })
 
-  it('and the warnings that it explains pass with fail-on: warning, but other warnings fail', () => {
+  it('passes fail-on: warning together with the warnings that it explains, but other warnings still fail', () => {
     const upgrading = withStatus(0, { storageVersion: '3.5.0' })
     const attempts = [attemptOf(0, 1, verdictOn({}, DOWN)), attemptOf(2, 3, verdictOn({}))]
     const verdict = withAttempts(verdictOn({ otherRun }, upgrading), attempts, false)

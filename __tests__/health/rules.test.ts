@@ -78,7 +78,7 @@ it('a listed endpoint that is down is not reported as missing from endpoints', (
   ).toBeUndefined()
 })
 
-it('distinguishes frequent elections from one member that keeps losing contact with the leader', () => {
+it('a health check distinguishes frequent elections from one member that keeps losing contact with the leader', () => {
   const causeFor = (...counts: number[]) => {
     const members = counts.map((leaders) => {
       const read = parseVitalMetrics([metricsText({ leaders })], { now: NOW, ...DEFAULT_TIMEOUTS })!

@@ -21,7 +21,7 @@ const CONNECTED = `{"peer":"Peer{Addr: '10.0.0.1:2379'}"}`
 it.each([
   ['the member reports a leader', { health: timedOut('') }],
   ['the status needs a login too', { health: timedOut(CONNECTED), status: failed(TIMEOUT) }],
-])('reports a slow login if %s', (_, changes) => {
+])('a health check reports a slow login if %s', (_, changes) => {
   const { why, next } = failureWith(changes)
   expect(why).toContain(SLOW_LOGIN)
   expect(next).toBe(SLOW_LOGIN_ADVICE)
@@ -31,11 +31,11 @@ it.each([
   ['the read is slow', { health: timedOut(CONNECTED, '5s') }],
   ['there is no sign of a connection', { health: timedOut(''), status: failed(TIMEOUT) }],
   ['there is no leader', { ...withStatus(0, { leader: '' }).endpoints[0], health: timedOut(CONNECTED) }],
-])('reports no slow login if %s', (_, changes) => {
+])('a health check reports no slow login if %s', (_, changes) => {
   expect(failureWith(changes).why).not.toContain(SLOW_LOGIN)
 })
 
-it('reports an incomplete check, not an unhealthy cluster, if only the login for a status is slow', () => {
+it("a health check is incomplete, not unhealthy, if only the login for a member's status is slow", () => {
   expect(failureWith({ status: failed(TIMEOUT) })).toMatchObject({
     what: 'the health check is incomplete',
     state: '3 of 3 endpoints serve reads',

@@ -110,7 +110,7 @@ describe('a slow disk on a member with a month of fast syncs', () => {
       severityOf((await slowDisk(50, 300, { uptimeSeconds: 120, slow: 2, waitMs: 0 })).verdict, 'slow-disk'),
     ).toBe(1))
 
-  it('is never harder to detect if its syncs take longer', () =>
+  it('never gets a less severe finding if its syncs take longer', () =>
     fc.assert(
       fc.asyncProperty(
         fc.tuple(SYNC_MS, SYNC_MS),
@@ -148,12 +148,15 @@ describe('the metrics of a healthy member', () => {
     }))
 })
 
-it.each([150, 400, 1000])('reports a single client whose requests take %i ms', async (requestMs) => {
-  const { verdict } = await watch({
-    figuresAt: (ms, isFaulty) => (isFaulty ? { slowApplies: 20 + Math.floor(ms / requestMs) } : {}),
-  })
-  expect(severityOf(verdict, 'slow-requests')).toBe(1)
-})
+it.each([150, 400, 1000])(
+  'a health check warns about slow requests even if a single client sends them and each takes %i ms',
+  async (requestMs) => {
+    const { verdict } = await watch({
+      figuresAt: (ms, isFaulty) => (isFaulty ? { slowApplies: 20 + Math.floor(ms / requestMs) } : {}),
+    })
+    expect(severityOf(verdict, 'slow-requests')).toBe(1)
+  },
+)
 
 const onThird = (signals: MemberSignals, answers = good) => verdictOn({ members: [{}, {}, signals] }, answers)
 
@@ -306,7 +309,7 @@ it.each<[kind: string, what: string, Scale]>([
         },
       }),
   ],
-])('%s is never harder to detect with %s', (kind, _, scale) => {
+])('the health finding "%s" never becomes less severe with %s', (kind, _, scale) => {
   const fault = fc.integer({ min: 0, max: 1000 }).map((n) => n / 1000)
   fc.assert(
     fc.property(fault, fault, fc.integer({ min: 1, max: 100 }), (one, other, size) => {

@@ -101,17 +101,20 @@ it.each<[OpenFailure['kind'], readonly string[]]>([
   ['refused', []],
   ['failed', []],
   ['timeout', [nameOf(0)]],
-])('warns about missing metrics only for a timeout, if forwarding ends with "%s"', async (kind, warned) => {
-  const site = {
-    metricsUrl: 'http://127.0.0.1:2381',
-    openTcp: () => Promise.reject(new OpenFailure(kind, kind)),
-    run: async () => ({ stdout: '', stderr: 'bash: not found' }),
-  }
-  const member = { ...memberAt('10.0.0.1'), clientUrl: 'http://10.0.0.1:2379' }
-  const metrics = await readMetricsAsRoot({ ...site, layout: { caDir: '/ca' } } as unknown as Site, member)
-  const verdict = verdictOn({ members: metrics.ok ? [] : [{ metrics }] })
-  expect([resultOf(verdict, 'slow-disk'), warnedMembers(verdict)]).toEqual(['not checked', warned])
-})
+])(
+  'a health check warns about missing metrics only if SSH forwarding timed out (forwarding error: %s)',
+  async (kind, warned) => {
+    const site = {
+      metricsUrl: 'http://127.0.0.1:2381',
+      openTcp: () => Promise.reject(new OpenFailure(kind, kind)),
+      run: async () => ({ stdout: '', stderr: 'bash: not found' }),
+    }
+    const member = { ...memberAt('10.0.0.1'), clientUrl: 'http://10.0.0.1:2379' }
+    const metrics = await readMetricsAsRoot({ ...site, layout: { caDir: '/ca' } } as unknown as Site, member)
+    const verdict = verdictOn({ members: metrics.ok ? [] : [{ metrics }] })
+    expect([resultOf(verdict, 'slow-disk'), warnedMembers(verdict)]).toEqual(['not checked', warned])
+  },
+)
 
 it.each<[string, string, () => HealthVerdict | Promise<HealthVerdict>]>([
   ['alarm', 'the alarms', () => verdictOn({}, { ...good, alarms: failed('timeout') })],

@@ -20,7 +20,7 @@ const RIGHT = { voters: [A, B, C], learners: [] }
 const OLD = { voters: [A, B, 'f1'], learners: [] }
 const asOld = (name: string) => findRaftMismatch(name, { now: OLD }, LISTED)!
 
-describe('findRaftMismatch', () => {
+describe("comparing a member's raft membership with the member list", () => {
   it.each([
     [{ voters: [A, B, 'f1'] }, `it leaves out ${nameOf(2)}, and it still counts f1, which was removed`],
     [

@@ -17,7 +17,7 @@ import {
   withStatus,
 } from '../cluster/answers.fixture.js'
 
-it('reports members on different patch releases in a note, and passes', () => {
+it('a health check passes with a note if the members run different patch releases', () => {
   const verdict = judgeClusterHealth(withStatus(0, { version: '3.6.99' }), expected)
   expect(verdict).toMatchObject({ healthy: true, findings: [] })
   expect(verdict.notes).toEqual([expect.stringContaining(`staged or unfinished (${nameOf(0)} runs 3.6.99;`)])

@@ -22,7 +22,7 @@ it.each([
   { size: 90, configured: 0 },
   { size: 90 },
 ])(
-  'the quota warning for a database of $size MiB, with quota $configured configured and $reported reported',
+  'the quota warning starts at 80 percent of the effective quota: size $size MiB, configured $configured, reported $reported',
   ({ size, configured, reported, warning }) => {
     const answers = withStatus(0, { dbSize: size * MIB, dbSizeQuota: reported && reported * MIB })
     expect(warnings({ members: [{ quota: configured && configured * MIB }] }, answers)).toEqual(
@@ -41,13 +41,13 @@ it.each([
   ['NOSPACE', /has raised the alarm NOSPACE: .* accepts no writes; .*compact.*defrag.*disarm/],
   ['CORRUPT', /alarm CORRUPT: .*do not restart, remove or replace any member/],
   ['alarm 7', /alarm alarm 7; check the journal/],
-])('explains the alarm %s', (alarm, warning) => {
+])('the warning about the alarm %s includes advice', (alarm, warning) => {
   expect(alarmWarnings(verdictOn({}, withAlarms({ memberId: IDS[0]!, alarm })), '')).toEqual([
     expect.stringMatching(warning),
   ])
 })
 
-it("gives the advice for an alarm once, and omits it if the run's error already has it", () => {
+it("the advice for an alarm is given once, and is omitted if the run's error already has it", () => {
   const seen = verdictOn({}, withAlarms(...IDS.slice(1).map((memberId) => ({ memberId, alarm: 'NOSPACE' }))))
   const advised = (lastAdvice: string) =>
     alarmWarnings(seen, lastAdvice).map((text) => text.includes(alarmAdvice('NOSPACE')))
@@ -55,20 +55,20 @@ it("gives the advice for an alarm once, and omits it if the run's error already 
   expect(advised(alarmAdvice('NOSPACE'))).toEqual([false, false])
 })
 
-it('an old release gets one advisory, which is not a finding', () => {
+it('an old etcd release gets one warning in the log, but no health finding', () => {
   const endpoints = ['3.4.23', '3.4.23', ''].map((version, at) => endpoint(at + 1, { version }))
   expect(verdictWarnings(verdict({ endpoints }), 'health')).toEqual([expect.stringContaining('3.4')])
   expect(warnings({}, withStatus(0, { version: '3.4.23', storageVersion: '' }))).toEqual([])
 })
 
-it('warns about a member that serves clients without TLS', () => {
+it('a health check warns about a member that serves clients without TLS', () => {
   const plain = { ...member(0), clientUrls: ['https://10.0.0.1:2379', 'http://10.0.0.1:2378'] }
   expect(warnings({}, withMembers([plain, member(1), member(2)]))).toEqual([
     expect.stringContaining('etcd-10.0.0.1 serves clients without TLS at http://10.0.0.1:2378: '),
   ])
 })
 
-it("warns about a cluster version below the members' release, unless the run may just have upgraded them", () => {
+it("a health check warns about a cluster version below the members' release, unless the run may just have upgraded them", () => {
   const held = withStatus(0, { storageVersion: '3.5.0' })
   expect(warnings({}, held)).toEqual([
     'the cluster version is still 3.5, but a newer release runs on etcd-10.0.0.1, etcd-10.0.0.2, etcd-10.0.0.3: deploy the version that all members should run; etcd raises the cluster version once all members are up and run the same minor release',
@@ -76,7 +76,7 @@ it("warns about a cluster version below the members' release, unless the run may
   expect(warnings({ changesRelease: true }, held)).toEqual([])
 })
 
-it('warns about a stale raft snapshot, and about a downgrade that was left enabled', () => {
+it('a health check warns about a stale raft snapshot, and about a downgrade that was left enabled', () => {
   const atOdds = [
     { member: 'etcd-1', works: 'until-restart', says: 'would come back with old members' },
     { member: 'etcd-2', works: 'no', says: 'uses an outdated member list' },
@@ -94,7 +94,10 @@ it.each([
   ['catch up', [300, 0], true, []],
   ['were just created', [0, 300], true, []],
   ['stay behind, in a scheduled check', [300, 300], false, []],
-] as const)('the warning about watchers that %s', (_, [first, later], reportsPast, expected) => {
-  const members = [metricsAfter({ slowWatchers: first }, { slowWatchers: later })]
-  expect(warnings({ members, reportsPast })).toEqual(expected)
-})
+] as const)(
+  'only lasting watcher lag causes a warning, and not in a scheduled check: watchers that %s',
+  (_, [first, later], reportsPast, expected) => {
+    const members = [metricsAfter({ slowWatchers: first }, { slowWatchers: later })]
+    expect(warnings({ members, reportsPast })).toEqual(expected)
+  },
+)

@@ -11,7 +11,7 @@ const failureOn = (clusterId: string, answers = good) => {
 }
 const leaderless = withStatus(0, { leader: '' })
 
-it('reports an unexpected cluster as wrong instead of unhealthy', () => {
+it('a cluster that does not match expect-cluster-id is reported as wrong instead of unhealthy', () => {
   const { message, facts } = failureOn('abc')
   expect(message).toBe(
     `wrong cluster: found ${CLUSTER}, expected abc; check hosts, or correct expect-cluster-id.`,
@@ -19,8 +19,8 @@ it('reports an unexpected cluster as wrong instead of unhealthy', () => {
   expect(facts.kinds).toEqual(['cluster'])
 })
 
-it('still lists the other problems of a wrong cluster', () =>
+it('the other problems of a cluster that does not match expect-cluster-id are still listed', () =>
   expect(failureOn('abc', leaderless).message).toMatch(/^wrong cluster: .*sees no leader/))
 
-it('reports a problem of the expected cluster as unhealthy', () =>
+it('a cluster that matches expect-cluster-id and has a problem is reported as unhealthy', () =>
   expect(failureOn(CLUSTER, leaderless).facts.what).toBe('the cluster is not healthy'))

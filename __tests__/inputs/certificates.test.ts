@@ -239,7 +239,7 @@ describe('certificate settings', () => {
       { 'certificate-sans': '0.0.0.0' },
       'certificate-sans "0.0.0.0" is not an address that a client can connect to (example: etcd.example.com)',
     ],
-  ])('reject %o', (texts, problem) => {
+  ])('reject the invalid value %o', (texts, problem) => {
     expect(problemsIn({ ...deploy, ...texts })).toEqual([problem])
   })
 

@@ -37,7 +37,7 @@ describe('a value in the cluster file', () => {
     ['hosts', '\n    - 10.0.0.1 # one\n    - "10.0.0.2"', '10.0.0.1\n10.0.0.2'],
     ['hosts', '|\n      10.0.0.1\n      10.0.0.2', '10.0.0.1\n10.0.0.2\n'],
     ['etcd-args', '[]', ''],
-  ])('%s: %j is read as written', (key, written, text) =>
+  ])('is read as written, without YAML type conversion: %s: %j', (key, written, text) =>
     expect(valuesOf(cluster(`${key}: ${written}`))).toEqual({ [key]: text }),
   )
 
@@ -288,7 +288,7 @@ describe('a run with a cluster file', () => {
     ['restore-overwrite', 'true', 'false'],
     ['gone-members', 'etcd-3', '[]'],
     ['restore-keys', '/shop/', "''"],
-  ] as const)('accepts %s from the file, with a warning', (name, value, off) => {
+  ] as const)('warns that %s in the file is meant for a single run, but accepts it', (name, value, off) => {
     const withFile = (text: string, flag = '') => {
       write('one.yml', `defaults:\n  ${name}: ${text}\n${cluster('hosts: b')}`)
       return sourceOf(`plan --config one.yml ${flag}`)
@@ -327,16 +327,19 @@ describe('a run with a cluster file', () => {
     expect(sourceOf('health').read('ssh-known-hosts')).toBe('@cert-authority * k')
   })
 
-  it.each(['/etc/passwd', 'link', '.git/config'])('does not read %s in a pull request', (path) => {
-    symlinkSync('/etc/passwd', 'link')
-    write('.git/config', 'token')
-    write('etcd-clusters.yml', cluster(`hosts: '@${path}'`))
-    const source = sourceOf('plan a', { GITHUB_EVENT_NAME: 'pull_request_target' }, 'ci')
-    expect([source.read('hosts'), source.problems]).toMatchObject([
-      '',
-      [{ input: 'etcd-clusters.yml:3: hosts' }],
-    ])
-  })
+  it.each(['/etc/passwd', 'link', '.git/config'])(
+    'does not follow a file reference to %s in a pull request',
+    (path) => {
+      symlinkSync('/etc/passwd', 'link')
+      write('.git/config', 'token')
+      write('etcd-clusters.yml', cluster(`hosts: '@${path}'`))
+      const source = sourceOf('plan a', { GITHUB_EVENT_NAME: 'pull_request_target' }, 'ci')
+      expect([source.read('hosts'), source.problems]).toMatchObject([
+        '',
+        [{ input: 'etcd-clusters.yml:3: hosts' }],
+      ])
+    },
+  )
 
   it('does not follow a symlinked config out of the checkout in a pull request', () => {
     symlinkSync('/etc/passwd', 'link')

@@ -9,7 +9,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
 const FLAG = '(example: --heartbeat-interval=200)'
 
-describe('invalid etcd settings', () => {
+describe('validation of invalid etcd settings', () => {
   it.each<[Texts, string[]]>([
     [
       { 'client-port': '0' },
@@ -76,7 +76,7 @@ describe('invalid etcd settings', () => {
   })
 })
 
-describe('valid etcd settings', () => {
+describe('validation of etcd-args and ports', () => {
   it('accepts one flag per line, values with commas and equals signs, and flags without a value', () => {
     const args = '# tuning\n--heartbeat-interval=200\n--host-whitelist=A,B # two\n--pre-vote\n--cors='
     expect(readWith({ ...deploy, 'etcd-args': args }).desired.etcd.args).toEqual([
@@ -196,7 +196,7 @@ describe('metrics-urls', () => {
       'cannot be used for a, because etcd listens only on IP addresses, and a.example.com is a name',
       { hosts: 'a.example.com name=a' },
     ],
-  ])('%s is refused: %s', (url, rule, more) =>
+  ])('rejects %s, because it %s', (url, rule, more) =>
     expect(problemsIn({ ...deploy, 'metrics-urls': url, ...more })).toEqual([
       `metrics-urls "${url}" ${rule} ${EXAMPLE}`,
     ]),
@@ -235,7 +235,7 @@ it('archive-sha256 accepts lines from SHA256SUMS', () => {
   ])
 })
 
-describe('invalid release inputs', () => {
+describe('validation of invalid release inputs', () => {
   it.each<[Texts, string]>([
     [{ version: 'latest' }, `version "latest" ${NO_VERSION} ${VERSION}`],
     [{ version: '3.6' }, `version "3.6" ${NO_VERSION} ${VERSION}`],
@@ -293,7 +293,7 @@ describe('invalid release inputs', () => {
   })
 })
 
-describe('valid release inputs', () => {
+describe('validation of the release inputs', () => {
   it('normalizes the version, the base URL and the digest', () => {
     const { desired, warnings } = readWith({
       ...deploy,
@@ -333,10 +333,13 @@ describe('valid release inputs', () => {
         'https://github.com/etcd-io/etcd/tree/main/CHANGELOG',
     ],
     ['3.4.45', 'etcd 3.4 is at its end of life and gets no more security fixes; 3.5 and later do'],
-  ])('checks whether %s needs a warning: %s', (version, warning) => {
-    expect(readWith({ ...deploy, version }).warnings).toEqual(warning === undefined ? [] : [warning])
-    expect(readWith({ ...deploy, version, operation: 'health' }).warnings).toEqual([])
-  })
+  ])(
+    'warns only about a release that lacks fixes or is at its end of life: %s gives %s',
+    (version, warning) => {
+      expect(readWith({ ...deploy, version }).warnings).toEqual(warning === undefined ? [] : [warning])
+      expect(readWith({ ...deploy, version, operation: 'health' }).warnings).toEqual([])
+    },
+  )
 
   it('leaves an omitted version unset, without a warning', () => {
     const { desired, warnings } = readWith({ ...deploy, version: '' })

@@ -31,19 +31,19 @@ it.each([
     '--cors=https://ui.test/',
     'is not * or a list of URLs with a port and no path; write each origin like https://ui.test:443',
   ],
-])('refuses %s with or without a version, and suggests a value', (flag, message) => {
+])('etcd-args rejects %s with or without a version, and suggests a value', (flag, message) => {
   for (const version of ['3.6.14', ''])
     expect(problemsWith(flag, version)).toEqual([`etcd-args "${flag}" ${message}`])
 })
 
-it('reports all invalid values and conflicts together', () =>
+it('all invalid values and conflicts in etcd-args are reported together', () =>
   expect(problemsWith('--max-wals=x --heartbeat-interval=500 --election-timeout=2000')).toEqual([
     expect.stringContaining('--max-wals=x'),
     'etcd-args "--heartbeat-interval=500" is more than a fifth of the election timeout of 2000 ms; set --election-timeout to at least 2500, or --heartbeat-interval to at most 400',
   ]))
 
 it.each(['--heartbeat-interval=500', '--enable-log-rotation', '--feature-gates=LeaseCheckpointPersist=true'])(
-  'leaves %s to the plan, because the members may have the other setting',
+  'etcd-args accepts %s alone, because the members may already have the flag that it depends on',
   (flag) => expect(problemsWith(flag)).toEqual([]),
 )
 
@@ -51,13 +51,14 @@ it.each([
   ['--log-level=WARN', '3.4.23', '3.5.33'],
   ['--feature-gates=PriorityRequest=true', '3.6.14', '3.7.1'],
   ['--feature-gates=Future=true', '3.7.1', '3.7.99'],
-])('refuses %s for %s, but not for %s or an unknown release', (flag, strict, lenient) =>
+])('etcd-args rejects %s for etcd %s, but not for %s or an unknown release', (flag, strict, lenient) =>
   expect([strict, lenient, ''].map((version) => problemsWith(flag, version).length)).toEqual([1, 0, 0]),
 )
 
-it('does not print an invalid --auth-token', () =>
+it('an invalid --auth-token in etcd-args is not printed', () =>
   expect(problemsWith('--auth-token=hunter2')).toEqual([expect.not.stringContaining('hunter2')]))
 
-it.each(['health', 'status', 'backup'])('does not check values for %s', (operation) =>
-  expect(problemsWith('--quota-backend-bytes=8GB', '', operation)).toEqual([]),
+it.each(['health', 'status', 'backup'])(
+  'the %s operation does not check the flag values in etcd-args',
+  (operation) => expect(problemsWith('--quota-backend-bytes=8GB', '', operation)).toEqual([]),
 )

@@ -108,7 +108,7 @@ describe('private key detection', () => {
     ],
     ['before-member', 'curl -H "X: aGVsbG8gd29ybGQgaGVsbG8gd29ybGQgaGVsbG8gd29ybGQ1" https://lb/drain'],
     ['certificate-sans', 'a-very-long-name-that-someone-gave-to-a-host-1.example.com'],
-  ])('does not mistake %s %j for a key', (input, text) => {
+  ])('does not mistake the %s value %j for a key', (input, text) => {
     expect(problemsIn({ ...deploy, [input]: text })).toEqual([])
     expect(holdsPrivateKey(text)).toBe(false)
   })

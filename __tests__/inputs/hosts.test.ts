@@ -6,7 +6,7 @@ import { deploy, problemsIn, readWith } from './setting.js'
 
 const membersOf = (hosts: string, more = {}) => readWith({ ...deploy, hosts, ...more }).desired.members
 
-describe('valid hosts', () => {
+describe('the hosts input', () => {
   it('accepts line breaks, commas, comments and blank lines', () => {
     const hosts = '# rack 1\n192.168.1.1 # first\r\n\n192.168.1.2,192.168.1.3,# no more\n'
     expect(membersOf(hosts).map(({ address }) => address)).toEqual([
@@ -60,7 +60,7 @@ const V4 = '(example: 192.168.1.1)'
 const V6 = '(example: fd00::1)'
 const LIST = '(example: 192.168.1.1, 192.168.1.2, 192.168.1.3)'
 
-describe('invalid hosts', () => {
+describe('validation of the hosts input', () => {
   it.each([
     ['192.168.1.300', `"192.168.1.300" looks like an IPv4 address but is not a valid one ${V4}`],
     ['192.168.1', `"192.168.1" looks like an IPv4 address but is not a valid one ${V4}`],
@@ -137,7 +137,7 @@ describe('invalid hosts', () => {
     [2, '2 members tolerate no failure, no more than 1 does; use 1 or 3'],
     [4, '4 members tolerate one failure, no more than 3 do; use 3 or 5'],
     [6, '6 members tolerate 2 failures, no more than 5 do; use 5 or 7'],
-  ])('rejects the even number %i', (count, why) => {
+  ])('rejects an even number of members (%i)', (count, why) => {
     const hosts = Array.from({ length: count }, (_, index) => `10.0.0.${index + 1}`).join('\n')
     expect(problemsIn({ ...deploy, hosts })).toEqual([
       `hosts has an even number of hosts: ${why}, or set allow-even-members to true`,
@@ -154,7 +154,7 @@ describe('invalid hosts', () => {
   })
 })
 
-describe('parseHostLine with random input', () => {
+describe('parsing a random line of the hosts input', () => {
   const label = fc.stringMatching(/^[a-z]([a-z0-9-]{0,20}[a-z0-9])?$/)
   const dns = fc.array(label, { minLength: 1, maxLength: 4 }).map((labels) => labels.join('.'))
   const ipv4 = fc

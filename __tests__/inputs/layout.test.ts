@@ -3,7 +3,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 
 const DATA = '(example: /var/lib/etcd)'
 
-describe('invalid directories and service names', () => {
+describe('validation of directories and service names', () => {
   it.each<[Texts, string[]]>([
     [
       { 'data-dir': 'var/lib/etcd' },
@@ -115,7 +115,7 @@ describe('invalid directories and service names', () => {
   })
 })
 
-describe('valid directories and service names', () => {
+describe('reading directories and service names', () => {
   it('strips a trailing slash and the .service suffix', () => {
     const { layout } = readWith({
       ...deploy,
@@ -154,7 +154,7 @@ describe('a wal-dir inside data-dir', () => {
   })
 })
 
-it('distinguishes an omitted path or port from one that is set to its default', () => {
+it('an omitted path or port input is distinguished from one that is set to its default', () => {
   const typed = readWith({ ...deploy, 'bin-dir': '/opt/kube/bin', 'peer-port': '2380' })
   const empty = readWith({ ...deploy, 'bin-dir': '', 'peer-port': '' })
   expect(typed.givenPlaces).toEqual({ binDir: '/opt/kube/bin', peerPort: 2380 })

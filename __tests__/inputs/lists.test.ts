@@ -60,7 +60,7 @@ const THREE = ['10.0.0.1', '10.0.0.2', '10.0.0.3']
 const addressesOf = (hosts: string) =>
   readWith({ ...deploy, hosts }).desired.members.map(({ address }) => address)
 
-describe('the formats of a host list', () => {
+describe('the parser of a host list', () => {
   it.each([
     ['commas', '10.0.0.1,10.0.0.2, 10.0.0.3,'],
     ['semicolons', '10.0.0.1;10.0.0.2;10.0.0.3'],
@@ -243,7 +243,7 @@ describe('separators between and after the flags in etcd-args', () => {
 })
 
 it.each(['CN=etcd，O=k8s', 'CN=etcd； O=k8s', 'O=k8s、CN=etcd'])(
-  'rejects the subject %s, whose separator would become part of the first value',
+  'certificate-subject rejects %s, whose separator would become part of the first value',
   (subject) =>
     expect(problemsIn({ ...deploy, 'certificate-subject': subject })).toEqual([
       expect.stringMatching(/contains more than one KEY=VALUE; separate them with commas/),

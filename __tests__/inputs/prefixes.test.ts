@@ -10,7 +10,7 @@ const settled = (text: string, stored: readonly string[]) => {
   return settlePrefixes(keys, unclear, (prefix) => stored.some((key) => key.startsWith(prefix)))
 }
 
-describe('a list of key prefixes', () => {
+describe('the list of key prefixes to restore', () => {
   it.each([
     '/a/\n/b/',
     '\ufeff/a/ \r\n\r\n/b/\r\n/a/',
@@ -114,7 +114,7 @@ describe('a list of key prefixes', () => {
     ['{"a": "/a/"}', 'not a list of strings'],
     ['/a/*, /b/', 'ends with a star'],
     ['a,'.repeat(10_001), 'at most 10000'],
-  ])('rejects invalid input (%#)', (text, rule) =>
+  ])('is rejected if it is invalid (case %#)', (text, rule) =>
     expect(parsePrefixes(text)).toMatchObject({
       faults: [{ rule: expect.stringContaining(rule) as unknown }],
     }),

@@ -10,7 +10,7 @@ it.each([
   expect(readWith({ ...deploy, operation: 'plan-reboot', ...texts }).desired.reboot).toEqual(reboot),
 )
 
-it('other operations warn about reboot inputs, unless they have their default values', () => {
+it('operations other than a reboot warn about reboot inputs, unless they have their default values', () => {
   const { desired, warnings } = readWith({ ...deploy, operation: 'restart', ...ALWAYS })
   expect(desired.reboot).toBeUndefined()
   for (const input of Object.keys(ALWAYS)) expect(warnings.join()).toContain(`${input} does nothing here`)

@@ -11,7 +11,7 @@ const NAME = 'etcd-c1-20261224T030000Z-rev42.db'
 const AT_THREE = { kind: 'time', time: '2026-12-24T03:00:00Z' }
 const restore: Texts = { ...deploy, operation: 'restore', 'restore-from': 'latest' }
 
-describe('the inputs of a restore', () => {
+describe('reading the inputs of a restore', () => {
   it.each([
     ['Latest', { kind: 'latest' }],
     ['2026-12-24T03:00Z', AT_THREE],
@@ -65,7 +65,7 @@ describe('the inputs of a restore', () => {
     [{ confirm: 'yes' }, 'is not a cluster ID'],
     [{ 'gone-members': 'etcd-192.168.1.1' }, 'is also listed in hosts'],
     [{ operation: 'destroy' }, 'destroy needs the ID of the cluster'],
-  ])('rejects %j', (texts, rule) => {
+  ])('rejects the invalid inputs %j', (texts, rule) => {
     expect(problemsIn({ ...restore, ...texts })).toEqual([expect.stringContaining(rule)])
   })
 
@@ -120,7 +120,7 @@ describe('the inputs of a restore', () => {
     expect(warnings).toContainEqual(expect.stringContaining('"/b/" after a #'))
   })
 
-  it('are ignored by a deploy, with a warning for each', () => {
+  it('warns about each of them in a deploy, which ignores them', () => {
     const texts = {
       'restore-from': 'latest',
       'restore-leases': 'keep',

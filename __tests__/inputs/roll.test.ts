@@ -6,7 +6,7 @@ import { deploy, problemsIn, readWith, type Texts } from './setting.js'
 const HYBRID = await identityToRecipient(await generateHybridIdentity())
 const RECIPIENT = 'age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p'
 
-describe('rolling change and snapshot inputs', () => {
+describe('reading the rolling change and snapshot inputs', () => {
   it('accepts a snapshot-dir outside data-dir whose name starts with the same text', () => {
     const dirs = { 'data-dir': '/var/lib/etcd', 'snapshot-dir': '/var/lib/etcd-backups' }
     expect(readWith({ ...deploy, ...dirs }).desired.snapshot.dir).toBe('/var/lib/etcd-backups')

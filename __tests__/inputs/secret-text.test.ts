@@ -25,8 +25,8 @@ const print = (text: string, passphrase: string): string => {
   return check.ok ? check.key.fingerprint : check.problem
 }
 
-describe('cleanPem', () => {
-  it.each([...MANGLINGS, CONTINUED, ...MANGLINGS_OF_PEM])('undoes %s', (_, mangle) => {
+describe('repairing a PEM secret that was altered by pasting', () => {
+  it.each([...MANGLINGS, CONTINUED, ...MANGLINGS_OF_PEM])('undoes this alteration: %s', (_, mangle) => {
     for (const [kind, pem] of KEYS) expect(cleanPem(mangle(pem)), kind).toBe(cleanPem(pem))
     const both = checkAuthority(cleanPem(mangle(ca.certPem)), cleanPem(mangle(ca.keyPem)), new Date())
     expect(both.problems).toEqual([])

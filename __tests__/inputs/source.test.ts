@@ -174,8 +174,9 @@ it.each([
     { env: { ETCD_DEPLOY_SSH_JUMP: '/t/ETCD_DEPLOY_SSH_JUMP' }, files: { '/t/ETCD_DEPLOY_SSH_JUMP': '' } },
     'ETCD_DEPLOY_SSH_JUMP refers to an empty file: /t/ETCD_DEPLOY_SSH_JUMP',
   ],
-])('warns about an empty input file, because the step that writes it may have failed: %o', (given, warning) =>
-  expect(sourceOf(given).warnings).toEqual([warning]),
+])(
+  'an empty input file causes a warning, because the step that writes it may have failed: %o',
+  (given, warning) => expect(sourceOf(given).warnings).toEqual([warning]),
 )
 
 describe('a flag with an empty value', () => {
@@ -218,7 +219,7 @@ it.each([
   ['hosts', '@~/hosts', '192.0.2.1'],
   ['snapshot-download', './~/a', './~/a'],
   ['restore-keys', '~/a', '~/a'],
-] as const)('expands a leading ~/ only in local paths: --%s=%s', (name, value, read) => {
+] as const)('a leading ~/ is expanded only in local paths: --%s=%s', (name, value, read) => {
   const given = { env: { HOME: '/home/ann' }, files: { '/home/ann/hosts': '192.0.2.1' } }
   expect(sourceOf({ ...given, words: [`--${name}=${value}`] }).read(name)).toBe(read)
 })
@@ -270,7 +271,7 @@ it.each([
   ['big-endian UTF-16 without a mark', swapped(TEXT)],
   ['big-endian UTF-16 that was cut', Buffer.concat([swapped(`\uFEFF${TEXT}`), Buffer.from('a')])],
   ['an empty file', Buffer.from('')],
-])('readTextFile decodes %s', (name, bytes) => {
+])('reading an input file decodes %s', (name, bytes) => {
   const path = join(folder, name)
   writeFileSync(path, bytes)
   expect(readTextFile(path).replace('\uFEFF', '')).toBe(bytes.length === 0 ? '' : TEXT)
@@ -280,7 +281,7 @@ it.each([
   ['a spreadsheet or an archive', Buffer.from('504b030414000600', 'hex')],
   ['a compressed file', Buffer.from('1f8b080000000000', 'hex')],
   ['a certificate in DER', Buffer.from('3082030a308201f2a00302010202010030', 'hex')],
-])('readTextFile rejects %s', (name, bytes) => {
+])('reading an input file rejects %s', (name, bytes) => {
   const path = join(folder, name)
   writeFileSync(path, bytes)
   expect(() => readTextFile(path)).toThrow(
@@ -288,7 +289,7 @@ it.each([
   )
 })
 
-it('readTextFile rejects an endless file at the size limit', () =>
+it('reading an input file stops at the size limit if the file is endless', () =>
   expect(() => readTextFile('/dev/zero')).toThrow(
     expect.objectContaining({ code: 'larger than 4 MiB, the limit for an input' }),
   ))

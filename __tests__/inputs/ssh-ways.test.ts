@@ -87,7 +87,7 @@ describe('ssh-certificate', () => {
       ca.sign('ed25519').certificate,
       'does not match ssh-private-key; set a key and its own certificate',
     ],
-  ])('%s is refused', (_, text, rule) =>
+  ])('is rejected if it is %s', (_, text, rule) =>
     expect(told(text)).toEqual([`ssh-certificate (secret) ${rule} ${EXAMPLE}`]),
   )
 

@@ -11,7 +11,7 @@ const JUMP = '(example: admin@bastion.example.com:2222)'
 const locked = openSshKey('ed25519', 'open sesame')
 const hashed = 'has a line 1 that cannot be read: the hashed host name is damaged'
 
-describe('invalid SSH inputs', () => {
+describe('validation of the SSH inputs', () => {
   it.each<[string, Record<string, string>, string[]]>([
     [
       'a passphrase without a key',
@@ -160,7 +160,7 @@ describe('invalid SSH inputs', () => {
   })
 })
 
-describe('valid SSH inputs', () => {
+describe('reading the SSH inputs', () => {
   it('accepts an encrypted key with its passphrase', () => {
     const { secrets } = readWith({ ...deploy, 'ssh-private-key': locked, 'ssh-passphrase': 'open sesame' })
     expect(secrets.sshPassphrase).toBe('open sesame')

@@ -20,7 +20,9 @@ describe('the users input', () => {
     ["a: { read: '*' }", 'read on all keys'],
     ['a: { read: [007, /é/] }', 'read on /é/, read on 007'],
     ['{"a": {"root": true}}', 'the role root'],
-  ])('parses %j as %s', (text, rights) => expect(usersIn(text).map(describeRights)).toEqual([rights]))
+  ])('parses %j as the permissions "%s"', (text, rights) =>
+    expect(usersIn(text).map(describeRights)).toEqual([rights]),
+  )
 
   it('sorts users by name, and defaults to certificate login', () =>
     expect(usersIn('b: { root: true, login: password }\nsystem:a: { root: true }')).toMatchObject([
@@ -56,7 +58,7 @@ describe('the users input', () => {
     [`a: { read: [${many(101, (at) => `/${at}/`).join()}] }`, 'more than 100 prefixes'],
     [many(101, (at) => `u${at}: { root: true }`).join('\n'), 'at most 100'],
     [`# ${'a '.repeat(40_000)}`, 'longer than 64 KiB'],
-  ])('rejects invalid case %#: %.40j', (users, words) => {
+  ])('rejects invalid text with one specific error (case %#): %.40j', (users, words) => {
     const problems = problemsIn({ ...deploy, operation: 'plan', users })
     expect(problems).toEqual([expect.stringContaining(words)])
     expect(problems.join()).not.toContain('sesame')
@@ -117,7 +119,7 @@ describe('user-passwords', () => {
     ['a=x', 'must have root: true and login: password', { ...login, 'etcd-user': 'b' }],
     ['', 'contains whitespace', { ...login, 'etcd-password': 'open sesame' }],
     [`a=x${'\n#'.repeat(1000)}`, 'more than 1000 lines'],
-  ])('rejects %.30j: %s', (passwords, words, more = {}) => {
+  ])('are rejected if they are %.30j, with the error "%s"', (passwords, words, more = {}) => {
     const problems = problemsIn({ ...deploy, users, 'user-passwords': passwords, ...more })
     expect(problems).toEqual([expect.stringContaining(words)])
     expect(problems.join()).not.toContain('sesame')
@@ -148,7 +150,7 @@ describe('client-certificates', () => {
   )
 })
 
-it('gives advice that works for a prefix that ends with a star', () => {
+it('the error for a prefix in users that ends with a star suggests two spellings that both work', () => {
   const withPrefix = (item: string) => parseUsers(`{"c": {"readwrite": [${item}]}}`)
   expect(withPrefix('"/a/*"')).toMatchObject({
     faults: [{ rule: expect.stringMatching(/remove the star.* write '\["PREFIX\*"\]'/) as string }],

@@ -49,11 +49,18 @@ const lines = (length: number, line: (index: number) => string): string =>
   Array.from({ length }, (_, index) => line(index)).join('\n')
 
 describe('an Ansible inventory', () => {
-  it.each(Object.entries(LOGINS))('%s has the logins that Ansible uses', (name, logins) => {
-    const text = fixtureText(name)
-    for (const saved of [text, ['```yaml', text, '```'].join('\n'), `\ufeff${text.replaceAll('\n', '\r\n')}`])
-      expect(loginsIn(read(saved).hosts)).toEqual(logins)
-  })
+  it.each(Object.entries(LOGINS))(
+    'in the file %s gives the same SSH logins as in Ansible',
+    (name, logins) => {
+      const text = fixtureText(name)
+      for (const saved of [
+        text,
+        ['```yaml', text, '```'].join('\n'),
+        `\ufeff${text.replaceAll('\n', '\r\n')}`,
+      ])
+        expect(loginsIn(read(saved).hosts)).toEqual(logins)
+    },
+  )
 
   it.each([
     ['10.0.0.1', '10.0.0.1'],
@@ -68,7 +75,7 @@ describe('an Ansible inventory', () => {
       '10.1.0.1 ssh=a listen=0.0.0.0',
     ],
     ['a ip=10.0.0.1 ip6=fd00::1 ipv4_stack=False', 'fd00::1 ssh=a'],
-  ])('converts %s', (entry, hosts) =>
+  ])('has its entry "%s" converted to a line of the hosts input', (entry, hosts) =>
     expect(read(`[etcd]\n${entry}`)).toEqual({ hosts, problems: [], warnings: [] }),
   )
 
@@ -232,7 +239,7 @@ describe('an inventory warning', () => {
     ['ansible_ssh_common_args', `'-o ProxyCommand="sshpass -p ${PASSWORD} ssh b"'`, 'ssh-proxy-command'],
     ['ansible_ssh_extra_args', '-J b', 'ssh-jump'],
     ['ansible_connection', 'aws_ssm', 'ssh-proxy-command'],
-  ])('reports %s until an input replaces it', (name, value, input) => {
+  ])('reports the ignored variable %s unless the equivalent input is set', (name, value, input) => {
     const text = `[etcd]\na[1:3]\n[all:vars]\n${name}=${value}`
     expect(read(text).warnings).toEqual([expect.stringContaining(`line 4) sets ${name}, which is ignored`)])
     expect(read(text, { [input]: 'x' }).warnings).toEqual([])
@@ -244,7 +251,7 @@ describe('an inventory warning', () => {
     ['has a bastion host', 'bastion\n[etcd]\na'],
     ['line 4) lists a group as a host', '[control]\na\n[etcd]\ncontrol'],
     ['line 4) is ignored', 'etcd:\n hosts:\n  a:\n b:'],
-  ])('contains "%s"', (message, text) =>
+  ])('is given for a setting that is ignored or may surprise: "%s"', (message, text) =>
     expect(read(text, { 'ssh-user': 'ops' }).warnings).toEqual([expect.stringContaining(message)]),
   )
 
