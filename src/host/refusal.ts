@@ -100,7 +100,7 @@ export interface Script extends Command {
   readonly requiredRows?: Readonly<Record<string, string>>
 }
 
-/** Runs a script on a host, and returns its output. Throws Failure if it fails or its output is incomplete. */
+/** Runs a script on a host, and returns its output. Throws Failure if it fails or lacks a required row. */
 export const runScript = async (session: HostSession, script: Script): Promise<CommandResult> => {
   const { what = `cannot ${script.label}`, state, failures, requiredRows = {}, ...command } = script
   const result = await session.run(command)

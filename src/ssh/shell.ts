@@ -55,8 +55,8 @@ const STREAM =
   `printf ":%s%s" $? $_m >&3; } 2>&1; printf .); ${PRINT_STDERR}`
 
 /**
- * Passes on an answer that is too large to collect: MARK * MARK TEXT:STATUS:LENGTH MARK. `tee` makes a copy for
- * `wc`, so that foreign output is detected as in an ANSWER.
+ * Passes on an answer that is too large to collect: MARK * MARK TEXT:STATUS:LENGTH MARK. `tee` makes a copy
+ * for `wc`, so that foreign output is detected as in an ANSWER.
  */
 const COUNTED =
   `${SURVIVE_TERM}${UNPACK}${LIMIT_MEMORY}_e=$({ printf "%s * %s" $_m $_m >&3; _n=$(${LIFT_LIMIT}` +
