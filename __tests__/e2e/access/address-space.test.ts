@@ -34,13 +34,13 @@ const runWithin = async (gigabytes: number, more: Readonly<Record<string, string
 const allowCiphers = (names: string): Promise<string> =>
   lab.on(1, `echo 'Ciphers ${names}' >/etc/ssh/sshd_config.d/00-ciphers.conf && ${SSHD_ANEW}`)
 
-test('deploys under ulimit -v without mentioning WebAssembly in the log', async () => {
+test('a deploy succeeds under ulimit -v without mentioning WebAssembly in the log', async () => {
   const result = await runWithin(4, {})
   passed(result)
   expect(shownLog(result)).not.toMatch(/wasm|WebAssembly/i)
 })
 
-test('advises raising ulimit -v if a host offers only ChaCha20, and connects with a higher limit or with AES', async () => {
+test('a run advises raising ulimit -v if a host offers only ChaCha20, and connects with a higher limit or with AES', async () => {
   const plan = { operation: 'plan' }
   await allowCiphers('chacha20-poly1305@openssh.com')
   expect((await runWithin(4, plan)).outputs['failure']).toContain('raise ulimit -v on this machine to 12 GB')

@@ -115,7 +115,7 @@ describe('malicious or mistaken input', () => {
     }
   })
 
-  test('stops a rolling change if a lock is lost, and the next run finishes it', async () => {
+  test('a rolling change stops if the lock on a host is lost, and the next run finishes it', async () => {
     const before = await pids()
     const flag = { 'etcd-args': '--snapshot-count=40000' }
     const started = await start({

@@ -10,7 +10,7 @@ import { partsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { failed, refused } from '../support/refusal.js'
 
-describe('hosts that are unreachable or refuse the login', () => {
+describe('a run against hosts that are unreachable or refuse the login', () => {
   let lab: Lab
   let address: (host: number) => string
 
@@ -20,7 +20,7 @@ describe('hosts that are unreachable or refuse the login', () => {
     await blankHosts(lab)
   })
 
-  test('one error lists a powered-off host, an unreachable host, a wrong host key, a wrong user and missing sudo', async () => {
+  test('lists a powered-off host, an unreachable host, a wrong host key, a wrong user and missing sudo in one error', async () => {
     const inputs = await lab.inputs([1, 2, 3, 4, 5], VERSION)
     onTestFinished(() => blankHosts(lab, [1, 2, 5]))
     await Promise.all([lab.command('kill', '1'), lab.command('cut', '2'), lab.command('user', '5', 'plain')])
@@ -100,7 +100,7 @@ describe('hosts that are unreachable or refuse the login', () => {
   })
 })
 
-describe('invalid inputs', () => {
+describe('a run with invalid inputs', () => {
   let lab: Lab
 
   beforeAll(async () => {

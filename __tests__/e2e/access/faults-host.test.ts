@@ -4,7 +4,7 @@ import { finding, findingsOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { refused } from '../support/refusal.js'
 
-describe('hosts that are not ready for a member', () => {
+describe('a deploy to hosts that are not ready for etcd', () => {
   let lab: Lab
   let address: (host: number) => string
 

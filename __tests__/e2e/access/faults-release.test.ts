@@ -16,7 +16,7 @@ import { passed } from '../support/shape.js'
 /** A version without a pinned checksum. */
 const NO_RELEASE = '3.5.99'
 
-describe('etcd releases that are unavailable or invalid', () => {
+describe('a deploy of an etcd release that is unavailable or invalid', () => {
   let lab: Lab
   let folder: string
   let where: (host: number) => string

@@ -8,7 +8,7 @@ import { type Mirror, serveArchive } from './mirror.js'
 import { failed, refused } from '../support/refusal.js'
 import { etcdctl, passed } from '../support/shape.js'
 
-describe('hosts that are locked by another run or already have an etcd', () => {
+describe('a deploy to hosts that another run has locked or that already have an etcd', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let mirror: Mirror

@@ -46,7 +46,7 @@ const deployAndRestore = async (more: Readonly<Record<string, string>>): Promise
   expect(await ctl('get --print-value-only /kept/a')).toBe('1')
 }
 
-test('deploys and restores through a jump host, on hosts that allow 1, 2 and 3 sessions', async () => {
+test('deploy and restore work through a jump host, on hosts that allow 1, 2 and 3 SSH sessions', async () => {
   await resetHosts(lab)
   await Promise.all([sshd(1, 1, 'yes'), sshd(2, 2, 'no'), sshd(3, 3, 'yes'), sshd(4, 0, 'yes')])
   const jump = lab.hosts[3]!.address
@@ -62,7 +62,7 @@ test.for([
   [2, 'yes'],
   [3, 'no'],
 ] as const)(
-  'deploys and restores where all hosts have MaxSessions %i and AllowTcpForwarding %s',
+  'deploy and restore work if all hosts have MaxSessions %i and AllowTcpForwarding %s',
   { tags: ['long'] },
   async ([sessions, forwarding]) => {
     await resetHosts(lab)

@@ -42,7 +42,7 @@ afterAll(async () => {
 const plan = async (host: number, more: Readonly<Record<string, string>> = {}) =>
   run({ ...(await lab.inputs([host], VERSION)), operation: 'plan', 'ssh-known-hosts': knownHosts, ...more })
 
-test('explains that a FIPS host may forbid an Ed25519 key even though it is in authorized_keys', async () => {
+test('the login error explains that a FIPS host may forbid an Ed25519 key even though it is in authorized_keys', async () => {
   const { failure } = (await plan(1)).outputs
   expect(failure).toContain('no Ed25519 host key, so it may forbid that type')
   expect(failure).toContain('ssh-keygen -t ecdsa')

@@ -53,7 +53,7 @@ const sshd = (...lines: readonly string[]): Promise<string> =>
   )
 
 /** Uses a real sshd and PAM. The banner must never be mistaken for the reason. */
-describe('a refused SSH login', () => {
+describe('the error for a refused SSH login', () => {
   test('reports that the server requires a second factor', async () => {
     await sshd('AuthenticationMethods publickey,keyboard-interactive', 'KbdInteractiveAuthentication yes')
     expect((await refusal('ops')).facts.why).toMatch(/accepted the key .*requires keyboard-interactive/)
@@ -99,7 +99,7 @@ describe('a refused SSH login', () => {
   })
 })
 
-describe('an SSH login that cannot run commands', () => {
+describe('the error for an SSH login that cannot run commands', () => {
   test('reports that the password has expired', async () => {
     await lab.on(1, 'echo ops:secret | chpasswd && chage -d 0 ops')
     const { what, why, next } = (await refusal('ops')).facts
@@ -136,7 +136,7 @@ describe('an SSH login that cannot run commands', () => {
       /exit status 3 .*go away/,
       /startup files/,
     ],
-  ] as const)('reports the cause: %s', async (_name, prepare, why, next) => {
+  ] as const)('reports the cause and a fix for %s', async (_name, prepare, why, next) => {
     await prepare()
     const { facts } = await refusal('ops')
     expect(facts.what).toContain('runs no commands')

@@ -39,7 +39,7 @@ test('a long log is not truncated when its reader is slow', async () => {
   expect(log).toMatch(/^::error::50\d\d invalid inputs\.%0A.*\(the rest is in the log\)$/m)
 })
 
-describe('pasted secrets and lists', () => {
+describe('input validation of pasted secrets and lists', () => {
   const forms = [...MANGLINGS, ...MANGLINGS_OF_PEM].filter(([name]) =>
     [
       '\\n for line ends',

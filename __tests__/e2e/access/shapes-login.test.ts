@@ -41,7 +41,7 @@ const deploys = async (more: Readonly<Record<string, string>>, prepare: () => Pr
   })
 }
 
-test('deploys as a sudo user set in the hosts line, with a passphrase-protected key', async () => {
+test('a deploy logs in as a sudo user set in the hosts line, with a passphrase-protected key', async () => {
   const result = await deploys(
     {
       hosts: `${addressOf(1)} ssh=deployer@${addressOf(1)}:22`,
@@ -56,7 +56,7 @@ test('deploys as a sudo user set in the hosts line, with a passphrase-protected 
   expect(shownLog(result)).not.toContain(lab.ssh.passphrase)
 })
 
-test('deploys without a key if sshd accepts the method "none"', async () => {
+test('a deploy needs no SSH key if sshd accepts the method "none"', async () => {
   const file = '/etc/ssh/sshd_config.d/00-keyless.conf'
   try {
     await deploys({ 'ssh-user': 'keyless', 'ssh-private-key': '' }, async () => {
@@ -70,7 +70,7 @@ test('deploys without a key if sshd accepts the method "none"', async () => {
   }
 })
 
-test('deploys through a jump host with keys from ssh-agent', { tags: ['long'] }, async () => {
+test('a deploy connects through a jump host with keys from ssh-agent', { tags: ['long'] }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-agent-'))
   const socket = join(folder, 'socket')
   const agent = spawn('ssh-agent', ['-D', '-a', socket], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -95,7 +95,7 @@ test('deploys through a jump host with keys from ssh-agent', { tags: ['long'] },
   }
 })
 
-test('deploys as a sudo user through two jump hosts with different users', async () => {
+test('a deploy logs in as a sudo user through two jump hosts with different users', async () => {
   try {
     await lab.command('user', '5', 'passer')
     await deploys(

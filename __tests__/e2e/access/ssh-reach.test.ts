@@ -53,7 +53,7 @@ const health = async (more: Readonly<Record<string, string>>, env: Readonly<Reco
   return run({ ...inputs, operation: 'health', ...more }, { env: { ...cache.options.env, ...env } })
 }
 
-test('deploys with an SSH certificate through a proxy command, to a host that the runner cannot reach', async () => {
+test('a deploy logs in with an SSH certificate through a proxy command, on a host that the runner cannot reach', async () => {
   const gateway = `ssh -i ${lab.ssh.keyFile} -o UserKnownHostsFile=${lab.ssh.knownHostsFile} -W %h:%p root@${addressOf(4)}`
   await lab.on(1, `ip route add blackhole ${lab.bridge}/32`)
   try {
@@ -72,11 +72,14 @@ test('deploys with an SSH certificate through a proxy command, to a host that th
   expect(logins).toMatch(new RegExp(`from ${addressOf(4)} .* ED25519-CERT .*ID a test`))
 })
 
-test.each(['rsa', 'ecdsa'] as const)('logs in with an SSH certificate for a key of type %s', async (kind) => {
-  passed(await health(by(kind)))
-})
+test.each(['rsa', 'ecdsa'] as const)(
+  'a run logs in with an SSH certificate for a key of type %s',
+  async (kind) => {
+    passed(await health(by(kind)))
+  },
+)
 
-test('logs in with an SSH certificate that the agent holds without its plain key', async () => {
+test('a run logs in with an SSH certificate that the agent holds without its plain key', async () => {
   const socket = join(folder, 'socket')
   const agent = spawn('ssh-agent', ['-D', '-a', socket], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
@@ -97,7 +100,7 @@ test('logs in with an SSH certificate that the agent holds without its plain key
   }
 })
 
-test('prints the details of an SSH certificate that sshd rejects', async () => {
+test('a run prints the details of an SSH certificate that sshd rejects', async () => {
   const { outputs } = await health(by('ed25519', ['-n', 'ops']))
   for (const fact of [
     'certificate was not accepted',

@@ -134,9 +134,9 @@ for (const name of CHANGEABLE)
     testMembers(name),
   )
 
-describe('members in containers', { tags: ['long'] }, () => {
+describe('a deploy to members that run in containers', { tags: ['long'] }, () => {
   for (const name of UNIFORM.filter((form) => !CHANGEABLE.includes(form))) {
-    test(`reports stopped members and refuses to add one: ${name}`, async () => {
+    test(`refuses to add a member, and reports stopped ones instead of starting them: ${name}`, async () => {
       await layOut(name)
       expect(findingsOf(await cluster.refusal('deploy', four))).toContainEqual(
         finding('changes-container', 'hosts'),
@@ -177,29 +177,37 @@ const killAtEach = async (
   }
 }
 
-describe('the next run resumes a membership change after a kill', { tags: ['long'] }, () => {
-  const SET_ASIDE = 'rename the data directory of a removed member'
-  const END_FIRST_START = 'remove zzz-etcd-deploy-join.conf'
+describe(
+  'the next run finishes a membership change in an adopted cluster after the runner was killed',
+  { tags: ['long'] },
+  () => {
+    const SET_ASIDE = 'rename the data directory of a removed member'
+    const END_FIRST_START = 'remove zzz-etcd-deploy-join.conf'
 
-  test('while a blank host joins and leaves', { timeout: 600_000 }, async () => {
-    await layOut('config-file')
-    await killAtEach(four, {
-      'create node.crt': 'starve',
-      'create etcd-prod.service': 'drop',
-      'start etcd-prod': 'drop',
-      [END_FIRST_START]: 'drop',
+    test('while a blank host joins and leaves', { timeout: 600_000 }, async () => {
+      await layOut('config-file')
+      await killAtEach(four, {
+        'create node.crt': 'starve',
+        'create etcd-prod.service': 'drop',
+        'start etcd-prod': 'drop',
+        [END_FIRST_START]: 'drop',
+      })
+      expect(await layoutOn(4)).toBe(await layoutOn(1))
+      await killAtEach(leaving(), { [SET_ASIDE]: 'drop' })
     })
-    expect(await layoutOn(4)).toBe(await layoutOn(1))
-    await killAtEach(leaving(), { [SET_ASIDE]: 'drop' })
-  })
 
-  test('while replacing a member whose initial-cluster lists only itself', { timeout: 600_000 }, async () => {
-    await layOut('etcdadm')
-    await loseDisk(1)
-    await killAtEach({}, { [SET_ASIDE]: 'drop', 'start etcd': 'orphan', [END_FIRST_START]: 'orphan' })
-    expect(await layoutOn(1)).toBe(await layoutOn(2))
-  })
-})
+    test(
+      'while replacing a member whose initial-cluster lists only itself',
+      { timeout: 600_000 },
+      async () => {
+        await layOut('etcdadm')
+        await loseDisk(1)
+        await killAtEach({}, { [SET_ASIDE]: 'drop', 'start etcd': 'orphan', [END_FIRST_START]: 'orphan' })
+        expect(await layoutOn(1)).toBe(await layoutOn(2))
+      },
+    )
+  },
+)
 
 describe('other membership changes in an adopted cluster', { tags: ['long'] }, () => {
   test('a new member gets the release and settings of the drop-in', { timeout: 600_000 }, async () => {

@@ -118,7 +118,7 @@ const SETTINGS = { 'etcd-args': '--snapshot-count=12345\n--experimental-corrupt-
 
 for (const name of CHANGEABLE) {
   test(
-    `${name} gets a setting and new certificates, and nothing else changes`,
+    `an adopted ${name} cluster gets a new setting and new certificates, and its other files stay unchanged`,
     { ...longUnless(name === 'config-file' || name === 'by-hand'), timeout: TIMEOUT_MS },
     async () => {
       const cluster = await adopt(lab, name)
@@ -151,7 +151,7 @@ for (const name of CHANGEABLE) {
 }
 
 test(
-  'expired certificates are renewed, also on a member that is stopped',
+  'a deploy renews the expired certificates of an adopted cluster, also on a stopped member',
   { tags: ['long'], timeout: TIMEOUT_MS },
   async () => {
     const cluster = await adopt(lab, 'by-hand')
@@ -164,7 +164,7 @@ test(
 )
 
 test(
-  'rolls back a certificate that the peers reject, and applies the listener inputs',
+  'a deploy changes the listeners of an adopted cluster, and rolls back a certificate that the peers reject',
   { tags: ['long'], timeout: TIMEOUT_MS },
   async () => {
     const cluster = await adopt(lab, 'kubeasz')
@@ -191,7 +191,7 @@ test(
 )
 
 test(
-  'renews peer certificates from a separate CA in a separate run, and refuses an unrelated CA',
+  "an adopted cluster's peer certificates from a separate CA are renewed in a separate run, and an unrelated CA is refused",
   { tags: ['long'], timeout: TIMEOUT_MS },
   async () => {
     const cluster = await adopt(lab, 'etcdadm')
@@ -222,7 +222,7 @@ test(
 
 for (const name of ['kubespray', 'config-file'] as const) {
   test(
-    `${name} keeps the settings that 3.7 has renamed`,
+    `an upgrade of an adopted ${name} cluster to 3.7 keeps the settings that 3.7 has renamed`,
     { tags: ['long'], timeout: TIMEOUT_MS },
     async () => {
       const cluster = await adopt(lab, name)

@@ -30,7 +30,8 @@ const expectDiagnosed = async (form: FormName, timed: number): Promise<void> => 
   await cluster.expectFilesUnchanged()
 }
 
-test('diagnose reads kubespray, whose metrics are behind TLS', () => expectDiagnosed('kubespray', 3))
+test('diagnose reports key prefixes and disk speed of a kubespray cluster, whose metrics are behind TLS', () =>
+  expectDiagnosed('kubespray', 3))
 
 test.for<[FormName, number]>([
   ['plain-http', 3],
@@ -38,6 +39,8 @@ test.for<[FormName, number]>([
   ['auto-tls', 3],
   ['static-pod', 3],
   ['docker', 0],
-])('diagnose reads an adopted %s cluster', { tags: ['long'] }, ([form, timed]) =>
-  expectDiagnosed(form, timed),
+])(
+  'diagnose reports the key prefixes of an adopted %s cluster without changing its files',
+  { tags: ['long'] },
+  ([form, timed]) => expectDiagnosed(form, timed),
 )

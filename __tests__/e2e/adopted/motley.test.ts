@@ -118,7 +118,7 @@ const expectEmptyPlan = async (more: Texts = {}): Promise<void> => {
   expect(plan.outputs['plan-kind'], shownLog(plan)).toBe('none')
 }
 
-test('the first plan is empty, and health finds each member at its port', async () => {
+test('on adopted hosts with different layouts, the first plan is empty, and health finds each member at its port', async () => {
   const { outputs } = await changingNothing(lab, async () => {
     await expectEmptyPlan()
     return cluster.succeed('health', NO_CA)
@@ -130,13 +130,13 @@ test('the first plan is empty, and health finds each member at its port', async 
   )
 })
 
-test('init finds the service of each host, and writes no service-name', async () => {
+test("on adopted hosts with different layouts, init finds each host's service, and writes no service-name", async () => {
   const { stdout, file } = await initFor(lab, cluster.inputs['hosts'])
   expect(stdout).toContain('its plan is empty')
   expect(file).not.toContain('service-name')
 })
 
-test('backup verifies a snapshot, snapshots lists it, and restore-keys reads it', async () => {
+test('on adopted hosts with different layouts, backup verifies a snapshot, snapshots lists it, and restore-keys reads it', async () => {
   await cluster.etcdctl('put', 'keys/a', 'saved')
   const before = await pids()
   const { outputs } = await cluster.succeed('backup', { ...NO_CA, 'snapshot-verify': 'restore' })
@@ -153,7 +153,7 @@ test('backup verifies a snapshot, snapshots lists it, and restore-keys reads it'
   expect(await pids()).toEqual(before)
 })
 
-test('defrag shrinks the database in each directory', async () => {
+test("on adopted hosts with different layouts, defrag shrinks every member's database", async () => {
   for (let count = 0; count < 6; count++) await cluster.etcdctl('put', 'big', 'x'.repeat(100_000))
   const revision = /"revision":(\d+)/.exec(await cluster.etcdctl('put', 'big', '', '-w', 'json'))![1]!
   await cluster.etcdctl('compact', '--physical', revision)
@@ -169,7 +169,7 @@ test('defrag shrinks the database in each directory', async () => {
   expect(Math.max(...(await sizes()))).toBeLessThan(300_000)
 })
 
-test('applies a setting to members configured by flags, variables or a config file, while a client writes', async () => {
+test('a deploy applies a setting to members configured by flags, variables or a config file, while a client writes', async () => {
   const setting = { 'etcd-args': '--snapshot-count=12345' }
   const before = await memberIds()
   await cluster.underWrites(() => cluster.succeed('deploy', setting))
@@ -180,7 +180,7 @@ test('applies a setting to members configured by flags, variables or a config fi
   await expectEmptyPlan(setting)
 })
 
-test("rolls back a flag that etcd rejects, and shows the journal of the member's own unit", async () => {
+test("on adopted hosts with different layouts, a deploy rolls back a flag that etcd rejects, and shows the right unit's journal", async () => {
   // The leader is restarted last, so the member that fails is not the first one.
   await cluster.etcdctl('move-leader', (await memberIds())[0]!)
   const units = () => onEach('systemctl cat $service')
@@ -198,7 +198,7 @@ test("rolls back a flag that etcd rejects, and shows the journal of the member's
   await expectEachAtItsPlaces()
 })
 
-test('removes the staged files from all hosts if staging fails on one', async () => {
+test('a deploy removes its new files from all hosts, and restarts no member, if it cannot write them on one host', async () => {
   const state = `/var/lib/etcd-deploy/${serviceOn(1)}`
   const before = await pids()
   // The plan's checks detect a read-only state directory, but not a read-only staging directory.
@@ -212,7 +212,7 @@ test('removes the staged files from all hosts if staging fails on one', async ()
   expect(await pids()).toEqual(before)
 })
 
-test('health reports a stopped member with its own unit name, and deploy starts a stopped cluster', async () => {
+test("on adopted hosts with different layouts, health reports a stopped member's unit, and deploy starts a stopped cluster", async () => {
   const before = await memberIds()
   await cluster.etcdctl('move-leader', before[0]!)
   await cluster.stop([2])
@@ -225,14 +225,14 @@ test('health reports a stopped member with its own unit name, and deploy starts 
   await expectEachAtItsPlaces()
 })
 
-test('refuses layout: own, and lists how the members differ', async () => {
+test('layout: own is refused for members with different layouts, with a list of the differences', async () => {
   const refused = await changingNothing(lab, () => cluster.refusal('deploy', { layout: 'own' }))
   expect(findingsOf(refused)).toEqual([
     finding('layout-with-unlike-members', undefined, 'etcd1.service and 443', 'etcd@m2.service and 12379'),
   ])
 })
 
-test("restore creates a new cluster with each member's own paths and ports", async () => {
+test("on adopted hosts with different layouts, restore keeps each member's own paths and ports", async () => {
   await cluster.etcdctl('put', 'whole/a', 'saved')
   const { snapshot = '' } = (await cluster.succeed('backup')).outputs
   await cluster.etcdctl('put', 'whole/a', 'later')
@@ -266,13 +266,13 @@ const reach36 = async ({ skip }: TestContext): Promise<void> => {
   expect((await statuses()).map((status) => status.version)).toEqual(thrice(version))
 }
 
-test('an upgrade to 3.6 finds the raft snapshots in the directory of each member', async (context) => {
+test('an upgrade to 3.6 finds the raft snapshots of members with different data directories', async (context) => {
   await reach36(context)
   await expectEachAtItsPlaces()
   await expectEmptyPlan()
 })
 
-test('removes the first member on 3.6', async (context) => {
+test('on adopted hosts with different layouts, a deploy removes the first member on etcd 3.6', async (context) => {
   await reach36(context)
   const hosts = cluster.inputs['hosts']!.replace('\n', ' leave\n')
   const inputs = { hosts, 'allow-even-members': 'true', 'allow-downtime': 'true' }
@@ -300,7 +300,7 @@ test('on 3.6, force-new-cluster rebuilds the cluster from a member other than th
 })
 
 // This changes files of the other tool, which the tests above compare.
-test('renews each certificate in place, without a restart', async () => {
+test('on adopted hosts with different layouts, a deploy renews each certificate in place, without a restart', async () => {
   const state = () =>
     Promise.all([pids(), onAll(lab, 'find /etc /opt -name "*.key" -printf "%p %m %u\\n" | sort')])
   const [before, old] = await Promise.all([state(), served()])
@@ -311,7 +311,7 @@ test('renews each certificate in place, without a restart', async () => {
   expect(await state()).toEqual(before)
 })
 
-test("destroy disables each member's service, and sets its data aside", async () => {
+test('on adopted hosts with different layouts, destroy disables each service, and sets its data aside', async () => {
   const confirm = await clusterId()
   await cluster.succeed('destroy', { ...NO_CA, confirm })
   const left = await onEach(

@@ -44,7 +44,7 @@ ExecStart=/usr/local/bin/etcd --config-file /etc/kv.yml
 END
 systemctl daemon-reload && systemctl start etcd-prod`
 
-describe('bootstrapping on a host with another etcd', () => {
+describe('a deploy that would create a cluster on a host with another etcd', () => {
   let lab: Lab
   let inputs: Record<string, string>
   let address: string

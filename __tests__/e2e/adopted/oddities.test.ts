@@ -31,7 +31,7 @@ sed -i 's|^User=.*|User=root|; s|=/usr/bin/etcd|=etcd|' /etc/systemd/system/etcd
 })
 afterAll(() => blankHosts(lab, HOSTS))
 
-test('the first plan is empty, and a member added after an upgrade gets its binary at the same path as the others', async () => {
+test("an adopted cluster has an empty first plan, and a member added after an upgrade gets its binary at the others' path", async () => {
   expect((await cluster.succeed('plan')).outputs['plan-kind']).toBe('none')
   await cluster.underWrites(() => cluster.succeed('deploy', { version: VERSION }))
   const { hosts = '', 'ssh-known-hosts': known = '' } = await lab.inputs(HOSTS, VERSION)
@@ -41,7 +41,7 @@ test('the first plan is empty, and a member added after an upgrade gets its bina
   await cluster.succeed('deploy', { ...four, hosts: `${hosts.trimEnd()} leave` })
 })
 
-test('every plan warns that a restore needs root to own the data directory, and the advice works', async () => {
+test('plan warns that a restore needs root to own the data directory, and the restore works after the advised chown', async () => {
   const advice = /run (chown root \S+) and (chmod go-w [^\s;]+)/
   expect((await cluster.succeed('plan')).warnings.join()).toMatch(advice)
   await cluster.succeed('backup')
@@ -53,7 +53,7 @@ test('every plan warns that a restore needs root to own the data directory, and 
   expect((await cluster.succeed('plan')).outputs['plan-kind']).toBe('none')
 })
 
-test('reports a missing etcdctl instead of treating the running member as down', async () => {
+test('a missing etcdctl on an adopted member is reported, and the running member is not treated as down', async () => {
   const wish = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
   await lab.on(2, 'rm /usr/bin/etcdctl /opt/etcd-deploy/etcd/etcdctl')
   expect(findingsOf(await cluster.refusal('plan', wish))).toContainEqual(
@@ -65,7 +65,7 @@ test('reports a missing etcdctl instead of treating the running member as down',
   await cluster.succeed('plan', wish)
 })
 
-test('advises listing an unconfigured package install as localhost, and then manages it', async () => {
+test('a packaged etcd without configured URLs is backed up and upgraded once hosts lists it as localhost, as advised', async () => {
   const single = await adopt(lab, 'rpm')
   await single.stop()
   await lab.on(1, `sed -i '/_URLS=/d' /etc/etcd/etcd.conf; systemctl start etcd`)
@@ -80,7 +80,7 @@ test('advises listing an unconfigured package install as localhost, and then man
   expect(outputs).toMatchObject({ healthy: 'true', version: VERSION })
 })
 
-test('explains what to set if a member advertises 0.0.0.0, and finds the member afterwards', async () => {
+test('the error for a member that advertises 0.0.0.0 explains what to set, and the member is found afterwards', async () => {
   const single = await adopt(lab, 'rpm')
   const { address } = lab.hosts[0]!
   const restartWith = (...lines: string[]) =>

@@ -80,7 +80,7 @@ for (const name of CHANGEABLE) {
   )
 }
 
-test('a stopped member is started before the layout changes', { timeout: MINUTES }, async () => {
+test('layout: own converts an adopted cluster that has a stopped member', { timeout: MINUTES }, async () => {
   const cluster = await adopt(lab, 'etcdadm')
   await cluster.stop([3])
   const { outputs } = await cluster.succeed('deploy', OWN)
@@ -185,7 +185,7 @@ test(
 )
 
 test(
-  "layout: own keeps the other tool's member names, after a member has left and for force-new-cluster",
+  'after layout: own, members keep the names that kubespray gave them, also for force-new-cluster after a member has left',
   { timeout: MINUTES },
   async () => {
     const cluster = await adopt(lab, 'kubespray')

@@ -64,7 +64,7 @@ test(
   MINUTES,
 )
 
-test('omitted paths need no second round of host facts, and no etcd data is read', async () => {
+test("a plan without path inputs gathers facts only once on each host, and does not read etcd's log position", async () => {
   const inputs = { ...first.inputs, operation: 'plan', 'service-name': 'etcd-b' }
   const { log, exitCode } = await run(inputs, { env: { RUNNER_DEBUG: '1' } })
   expect(exitCode).toBe(0)
@@ -139,7 +139,7 @@ test(
 )
 
 test(
-  'changes two clusters on the same hosts concurrently, with separate metrics ports, and a replaced member gets the same unit',
+  'two clusters on the same hosts can be changed concurrently, and a replaced member gets the same unit as before',
   { tags: ['long'], timeout: MINUTES },
   async () => {
     await moveElsewhere()

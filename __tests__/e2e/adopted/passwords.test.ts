@@ -47,7 +47,7 @@ const AS_PIGSTY = `sed -i '/client-cert-auth/d; $a enable-grpc-gateway: true' /e
 describe.each<[string, FormName, string]>([
   ['TLS', 'config-file', AS_PIGSTY],
   ['plain HTTP', 'plain-http', `echo 'enable-grpc-gateway: true' >>/etc/etcd/etcd.yaml`],
-])('passwords over %s', (_, form, edit) => {
+])('an adopted cluster with password authentication over %s', (_, form, edit) => {
   let cluster: Adopted
   let app: ReturnType<typeof gatewayClient>
   let files: string
@@ -80,7 +80,7 @@ describe.each<[string, FormName, string]>([
     },
   )
 
-  test.for(['health', 'plan'])('%s says that a password is wrong', async (operation) => {
+  test.for(['health', 'plan'])('%s reports a wrong password', async (operation) => {
     const { failure } = await cluster.refusal(operation, { ...LOGIN, 'etcd-password': 'another one' })
     expect(failure).toMatch(/cannot be checked.*invalid user ID or password.*etcd-password its password/s)
   })
@@ -138,7 +138,7 @@ describe.each<[string, FormName, string]>([
     expect(result.outputs['healthy'], shownLog(result)).toBe('true')
   })
 
-  test('a release, a setting and a new member fail no call of a client of the gateway', async () => {
+  test('an upgrade, a new setting and a new member fail no request of a JSON gateway client', async () => {
     const wish = { version: VERSION, 'etcd-args': '--max-txn-ops=256' }
     const { outputs } = await app.underWrites(() => succeed('deploy', wish))
     expect(outputs).toMatchObject({
@@ -153,7 +153,7 @@ describe.each<[string, FormName, string]>([
     expect((await succeed('plan', wish)).outputs['plan-kind']).toBe('none')
   })
 
-  test('keys and the whole cluster are restored, with the password of the snapshot', async () => {
+  test('restore-keys and restore work, and restore needs the password that was valid when the snapshot was taken', async () => {
     await app.put('/app/kept/1')
     await succeed('backup', { 'snapshot-verify': 'restore' })
     await app.remove('/app/kept/1')
@@ -175,7 +175,7 @@ describe.each<[string, FormName, string]>([
     expect(await app.keysIn('/app/kept/')).toEqual(['/app/kept/1'])
   })
 
-  test('the files of the other tool are unchanged', async () => {
+  test('the files of the tool that installed the cluster stay unchanged', async () => {
     expect(await cluster.fingerprint()).toBe(files)
   })
 })
@@ -254,7 +254,7 @@ describe('passwords in a cluster that the action created, whose member certifica
   })
 })
 
-test('refuses layout: own while it would lock clients out, and clients keep access after following the advice', async () => {
+test('layout: own is refused while it would lock out password clients, which keep access after the advised changes', async () => {
   const cluster = await adopt(lab, 'config-file', [1])
   const restartAfter = async (edit: string) => {
     await cluster.stop()

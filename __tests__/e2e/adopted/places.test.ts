@@ -170,7 +170,7 @@ const testForm = (name: FormName): void => {
   })
 
   if (USUAL.includes(name))
-    test('health reports a deleted database until it is written again', async () => {
+    test('a deleted database file is reported, and health passes again after a defragmentation rewrites it', async () => {
       // kubespray runs a second etcd for events.
       const findPid = name === 'kubespray' ? 'systemctl show --value -p MainPID etcd' : 'pgrep -x etcd'
       const pid = (await lab.on(1, findPid)).trim()

@@ -8,7 +8,7 @@ import { shownLog } from '../support/shape.js'
 
 const HOSTS = [1, 2, 3]
 
-test('kubespray: reboots a host with two members, whose sshd refuses logins while it boots', async () => {
+test('reboot handles a kubespray host with two etcd services, whose sshd refuses logins while it boots', async () => {
   const lab = await e2eLab()
   const cluster = await adopt(lab, 'kubespray')
   const onAll = (line: string) => Promise.all(HOSTS.map((host) => lab.on(host, line)))
@@ -55,7 +55,7 @@ test('restart applies an edited config file, unless it points to another WAL dir
 })
 
 test.for(['motley', 'plain-http'] as const)(
-  '%s: every member is restarted',
+  'restart restarts every member of an adopted %s cluster',
   { tags: ['long'] },
   async (form) => {
     const cluster = await adopt(await e2eLab(), form)
@@ -66,7 +66,7 @@ test.for(['motley', 'plain-http'] as const)(
 )
 
 test.for(['plain-http', 'auto-tls'] as const)(
-  '%s: deploy starts one stopped member, and a fully stopped cluster',
+  'deploy starts one stopped member of an adopted %s cluster, and also all of them',
   async (form) => {
     const lab = await e2eLab()
     const cluster = await adopt(lab, form)

@@ -22,7 +22,7 @@ const listening = (host = 1): Promise<string> => lab.on(host, 'ss -Htln')
 const saying = ({ warnings }: { warnings: readonly string[] }, text: string): number =>
   warnings.filter((warning) => warning.includes(text)).length
 
-test('warns about and closes a plain HTTP listener in a flag that also uses a variable', async () => {
+test('health warns about a plain HTTP listener in a flag that also uses a variable, and a deploy closes it', async () => {
   const cluster = await adopt(lab, 'by-hand', [1])
   const { address } = lab.hosts[0]!
   await lab.on(
@@ -41,7 +41,7 @@ test('warns about and closes a plain HTTP listener in a flag that also uses a va
   expect((await cluster.succeed('plan', CLOSE)).outputs['plan-kind']).toBe('none')
 }, 300_000)
 
-test('applies settings through a copy of the config file, and fails if they do not take effect', async () => {
+test('a deploy applies settings to an adopted member through a copy of its config file, and fails if they do not take effect', async () => {
   const cluster = await adopt(lab, 'config-file', [1])
   const asked = (quota: number) => ({
     'etcd-args': `--auto-compaction-retention=1h\n--quota-backend-bytes=${quota}`,

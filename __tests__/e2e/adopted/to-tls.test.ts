@@ -141,27 +141,31 @@ test('a 3.6 cluster migrates to tls: only, and keeps its peer URLs across restar
   await expectOnlyTls(3)
 })
 
-test('the other operations work with tls: both on a cluster that uses host names', LONG, async () => {
-  await blankHosts(lab, HOSTS)
-  cluster = await adopt(lab, 'host-names', [1])
-  await change({ ...DOWNTIME, tls: 'both', 'certificate-sans': lab.hosts[0]!.address })
-  await cluster.etcdctl('put', 'state', 'saved')
-  const { snapshot = '' } = (await succeed('backup')).outputs
-  await cluster.etcdctl('put', 'state', 'later')
-  const { outputs } = await succeed('restore', { 'restore-from': snapshot, confirm: cluster.clusterId })
-  expect(outputs['healthy']).toBe('true')
-  expect(await overTls(cluster).etcdctl('get', 'state', '--print-value-only')).toBe('saved\n')
-  await succeed('defrag', { ...DOWNTIME, 'defrag-threshold': '0% 0MiB' })
-  expect((await initFor(lab, cluster.inputs['hosts'])).stdout).toContain('its plan is empty')
-  const three = { ...(await withHosts('host-names', MEMBERS)), tls: 'both' }
-  await change(three)
-  await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
-  await change(three)
-  await change({ ...three, 'certificate-key': 'ecdsa-p384' })
-  expect(await listedSchemes(cluster)).toEqual(Array(3).fill('https http'))
-  await change({ ...three, tls: 'only' })
-  await expectOnlyTls(3)
-})
+test(
+  'other operations work on a cluster that uses host names and serves both TLS and plain HTTP (tls: both)',
+  LONG,
+  async () => {
+    await blankHosts(lab, HOSTS)
+    cluster = await adopt(lab, 'host-names', [1])
+    await change({ ...DOWNTIME, tls: 'both', 'certificate-sans': lab.hosts[0]!.address })
+    await cluster.etcdctl('put', 'state', 'saved')
+    const { snapshot = '' } = (await succeed('backup')).outputs
+    await cluster.etcdctl('put', 'state', 'later')
+    const { outputs } = await succeed('restore', { 'restore-from': snapshot, confirm: cluster.clusterId })
+    expect(outputs['healthy']).toBe('true')
+    expect(await overTls(cluster).etcdctl('get', 'state', '--print-value-only')).toBe('saved\n')
+    await succeed('defrag', { ...DOWNTIME, 'defrag-threshold': '0% 0MiB' })
+    expect((await initFor(lab, cluster.inputs['hosts'])).stdout).toContain('its plan is empty')
+    const three = { ...(await withHosts('host-names', MEMBERS)), tls: 'both' }
+    await change(three)
+    await lab.on(3, 'systemctl stop etcd; rm -r /var/lib/etcd/member')
+    await change(three)
+    await change({ ...three, 'certificate-key': 'ecdsa-p384' })
+    expect(await listedSchemes(cluster)).toEqual(Array(3).fill('https http'))
+    await change({ ...three, tls: 'only' })
+    await expectOnlyTls(3)
+  },
+)
 
 test(
   'a single member started by bash -c gets TLS on loopback too, is restored with TLS, and can add a member',
@@ -210,7 +214,7 @@ test(
 test.for([
   ['peers', 'peer-urls\\|^initial-cluster:'],
   ['clients', 'client-urls'],
-])('tls: only converts a cluster that uses plain HTTP only for %s', LONG, async ([port, lines]) => {
+])('tls: only converts a cluster to TLS if just its %s use plain HTTP', LONG, async ([port, lines]) => {
   cluster = await adopt(lab, 'config-file', [1])
   const [url = ''] = cluster.clientUrls
   if (port === 'peers') {

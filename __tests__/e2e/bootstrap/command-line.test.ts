@@ -32,7 +32,7 @@ const health = (): string[] => [
   `--ssh-private-key=@${lab.ssh.keyFile}`,
 ]
 
-test('prints help and its version', async () => {
+test('the CLI prints its help and its version', async () => {
   const help = await startElsewhere({ words: ['deploy', '--help'] })
   expect(help.exitCode).toBe(0)
   expect(help.log).toContain('Usage: etcd-deploy deploy [CLUSTER] [--INPUT VALUE]...')
@@ -59,14 +59,14 @@ test.each(['', 'helth', 'health', 'replay'])(
   },
 )
 
-test('checks health with the defaults of action.yml, and warns about an unknown variable', async () => {
+test('the CLI checks health with the defaults of action.yml, and warns about an unknown variable', async () => {
   const result = await startElsewhere({ words: health(), env: { ETCD_DEPLOY_HEALTH_TIMOUT: '1s' } })
   expect(result.exitCode, result.log).toBe(0)
   expect(result.log).toContain('Warning: ETCD_DEPLOY_HEALTH_TIMOUT ')
   expect((await bySourcing(result))['cluster-id']).toBe(clusterId)
 })
 
-test('reports a missing ca-key as an invalid input, after finding a cluster that the action created', async () => {
+test('the CLI reports a missing ca-key as an invalid input, after finding a cluster that the action created', async () => {
   const words = ['deploy', ...health().slice(2), `--ca-cert=@${lab.ca.certFile}`]
   const { exitCode, log } = await startElsewhere({ words })
   expect(exitCode, log).toBe(2)
@@ -74,7 +74,7 @@ test('reports a missing ca-key as an invalid input, after finding a cluster that
   expect(log).not.toContain('no host was contacted')
 })
 
-test('reports all invalid arguments at once, exits with 2, and prints no secret', async () => {
+test('the CLI reports all invalid arguments at once, exits with 2, and prints no secret', async () => {
   const words = [
     '--host',
     'a',
@@ -101,14 +101,14 @@ test('reports all invalid arguments at once, exits with 2, and prints no secret'
   expect(files['etcd-deploy-junit.xml']).toContain('<failure')
 })
 
-test('reports an unknown plugin setting', async () => {
+test('the CLI reports an unknown CI plugin setting', async () => {
   const env = { CI: 'woodpecker', PLUGIN_OPERATION: 'health', PLUGIN_HOST: '10.0.0.1' }
   const { exitCode, log } = await startElsewhere({ env })
   expect(exitCode).toBe(2)
   expect(log).toContain('- host is not a setting')
 })
 
-test('stops at the first signal, and reports the interrupted step', async () => {
+test('the CLI stops at the first signal, and reports the interrupted step', async () => {
   const words = [...health(), '--max-latency=1ms', '--commit-probe=10000', '--health-timeout=60s']
   let sent = false
   const { exitCode, log, files } = await startElsewhere({
@@ -125,7 +125,7 @@ test('stops at the first signal, and reports the interrupted step', async () => 
   expect(files['etcd-deploy-summary.md']).toContain('the run was cancelled')
 })
 
-test('writes results to ETCD_DEPLOY_RESULTS_DIR, and deletes stale cache files of a killed run', async () => {
+test('the CLI writes results to ETCD_DEPLOY_RESULTS_DIR, and deletes stale cache files of a killed run', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-results-'))
   const stale = join(folder, 'cache', 'etcd-deploy', '.partial-of-a-killed-run')
   await mkdir(stale, { recursive: true })
@@ -153,7 +153,7 @@ const asPerson = async (...words: string[]): Promise<Start> => ({
   env: { CI: '' },
 })
 
-test('on a terminal, prints in color, uses ~/.ssh/known_hosts, and writes no file', async () => {
+test('on a terminal, the CLI prints in color, uses ~/.ssh/known_hosts, and writes no file', async () => {
   const { exitCode, log, files } = await startElsewhere({ ...(await asPerson()), terminal: true })
   expect(exitCode, log).toBe(0)
   expect(log).toContain('\u001b[1m== Health of every endpoint\u001b[22m')

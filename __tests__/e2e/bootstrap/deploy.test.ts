@@ -108,7 +108,7 @@ describe('a deploy to three blank hosts', () => {
     expect(Number(/: ([0-9.]+)/.exec(score)?.[1])).toBeLessThan(2.5)
   })
 
-  test('files have their modes and owners', async () => {
+  test('the key, certificates and data directory get the right modes and owners, and the CA key is not on the host', async () => {
     const stat = await lab.on(
       3,
       'stat -c "%a %U %n" /etc/kubernetes/ssl/etcd-key.pem /etc/kubernetes/ssl/etcd.pem /etc/kubernetes/ssl/ca.pem /var/lib/etcd',

@@ -32,7 +32,7 @@ const ONE_JOB = [
 /** Examples with the jobs `plan` and `deploy`. */
 const WITH_APPROVAL = ['deploy', 'deploy-reviewed', 'upgrade-staged']
 
-describe('the examples, with the inputs that they give the action', () => {
+describe('the example workflows, run with their own inputs', () => {
   let lab: Lab
   let cache: Awaited<ReturnType<typeof makeToolCache>>
 
@@ -70,7 +70,7 @@ describe('the examples, with the inputs that they give the action', () => {
 
   const jobOf = (name: string, job: string): Job => example(name).jobs[job]!
 
-  it('this file lists every example step that uses the action', () => {
+  it('are all listed in this test file, with every step that uses the action', () => {
     const steps = Object.keys(workflowsIn('docs/examples/'))
       .flatMap((path) => /([^/]+)\.yml$/.exec(path)?.[1] ?? [])
       // It only calls another workflow, which has tests of its own.

@@ -22,25 +22,28 @@ const SOURCES = {
     'git -c user.name=test -c user.email=test@example.com commit -qm all; echo "git+file://$GIT_DIR"',
 }
 
-test.for(Object.entries(SOURCES))('the package from %s, installed elsewhere, deploys', async ([, source]) => {
-  const lab = await e2eLab()
-  await resetHosts(lab, [HOST])
-  const folder = await mkdtemp(join(tmpdir(), 'installed-'))
-  onTestFinished(() => rm(folder, { recursive: true }))
-  await writeFile(join(folder, 'package.json'), '{}')
-  await sh(`npm install --offline --no-audit --no-fund --cache cache "$(${source})"`, folder)
-  // Each operation loads its own files of the bundle.
-  await sh('diff -r "$1/dist" node_modules/etcd-deploy/dist', folder)
+test.for(Object.entries(SOURCES))(
+  'the npm package from %s deploys a cluster after it is installed in another directory',
+  async ([, source]) => {
+    const lab = await e2eLab()
+    await resetHosts(lab, [HOST])
+    const folder = await mkdtemp(join(tmpdir(), 'installed-'))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    await writeFile(join(folder, 'package.json'), '{}')
+    await sh(`npm install --offline --no-audit --no-fund --cache cache "$(${source})"`, folder)
+    // Each operation loads its own files of the bundle.
+    await sh('diff -r "$1/dist" node_modules/etcd-deploy/dist', folder)
 
-  const inputs = Object.entries(await lab.inputs([HOST], VERSION))
-  const result = await startElsewhere({
-    bundle: join(folder, 'node_modules/.bin/etcd-deploy'),
-    words: ['deploy'],
-    env: Object.fromEntries(
-      inputs.map(([name, value]) => [`ETCD_DEPLOY_${name.toUpperCase().replaceAll('-', '_')}`, value]),
-    ),
-  })
-  expect(result.exitCode, result.log).toBe(0)
-  expect((await bySourcing(result))['healthy']).toBe('true')
-  expect((await lab.on(HOST, 'systemctl is-active etcd')).trim()).toBe('active')
-})
+    const inputs = Object.entries(await lab.inputs([HOST], VERSION))
+    const result = await startElsewhere({
+      bundle: join(folder, 'node_modules/.bin/etcd-deploy'),
+      words: ['deploy'],
+      env: Object.fromEntries(
+        inputs.map(([name, value]) => [`ETCD_DEPLOY_${name.toUpperCase().replaceAll('-', '_')}`, value]),
+      ),
+    })
+    expect(result.exitCode, result.log).toBe(0)
+    expect((await bySourcing(result))['healthy']).toBe('true')
+    expect((await lab.on(HOST, 'systemctl is-active etcd')).trim()).toBe('active')
+  },
+)

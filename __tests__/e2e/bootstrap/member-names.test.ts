@@ -18,7 +18,7 @@ beforeEach(async () => {
   address = lab.hosts[0]!.address
 })
 
-test('creates a member at a host name, or moves it to one, only if the name resolves', async () => {
+test('a deploy creates a member at a host name, or moves it to one, only if the name resolves', async () => {
   const inputs = { ...(await lab.inputs([1], VERSION)), 'allow-downtime': 'true' }
   const at = (name: string, operation: string) => ({
     ...inputs,

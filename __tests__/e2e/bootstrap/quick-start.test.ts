@@ -186,7 +186,7 @@ test.each(['deploy', 'health'])("README.md: the %s job prints each member's late
   )
 })
 
-test('docs/upgrading.md: the first stage upgrades one member, and the old version undoes it', async () => {
+test('docs/upgrading.md: the stop-after example upgrades one member, and deploying the old version downgrades it again', async () => {
   const before = readFileSync(clusterFile(), 'utf8')
   const stage = parse(blocksOf('docs/upgrading.md', 'yaml')[0]!) as Context
   const upgraded = async (): Promise<number> => {

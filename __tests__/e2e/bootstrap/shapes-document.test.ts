@@ -99,13 +99,13 @@ describe("three members with kubeasz's settings", () => {
     expect(await worldOf(lab, HOSTS)).toEqual(before)
   })
 
-  test('health accepts the expected cluster too', async () => {
+  test('health passes with the right expect-cluster-id', async () => {
     const expected = { 'expect-cluster-id': first.outputs['cluster-id'] ?? '' }
     passed(await run({ ...inputs, operation: 'health', ...expected }, cache.options))
   })
 })
 
-test('refuses to bootstrap blank hosts if cluster-state is existing or expect-cluster-id is set', async () => {
+test('a deploy refuses to bootstrap blank hosts if cluster-state is existing or expect-cluster-id is set', async () => {
   const lab = await e2eLab()
   await blankHosts(lab, [4])
   const inputs = await lab.inputs([4], VERSION)

@@ -19,7 +19,7 @@ beforeAll(async () => {
 })
 afterAll(() => cache.remove())
 
-test('deploys five members with the newest release', { tags: ['long'] }, async () => {
+test('a deploy creates five members with the newest etcd release', { tags: ['long'] }, async () => {
   const hosts = [1, 2, 3, 4, 5]
   const version = newestIn(lab)
   const inputs = await lab.inputs(hosts, version)
@@ -33,7 +33,7 @@ test('deploys five members with the newest release', { tags: ['long'] }, async (
   for (const row of list) expect(row).toContain(', started, ')
 })
 
-test.skipIf(!IPV6)('deploys members with IPv6 addresses, and connects over IPv6', async () => {
+test.skipIf(!IPV6)('a deploy creates members with IPv6 addresses, and connects over IPv6', async () => {
   const hosts = [1, 2, 3]
   const addresses = lab.hosts.slice(0, 3).map(({ address6 }) => address6)
   const inputs = { ...(await lab.inputs(hosts, VERSION)), hosts: addresses.join('\n'), 'commit-probe': '3' }
@@ -52,7 +52,7 @@ test.skipIf(!IPV6)('deploys members with IPv6 addresses, and connects over IPv6'
 })
 
 /** 3.4 has no etcdutl, another format of JSON errors, and an `endpoint health` that ignores alarms. */
-test('deploys etcd 3.4, and health reports its alarms', async () => {
+test('a deploy installs etcd 3.4, and health reports its alarms', async () => {
   const hosts = [1, 2, 3]
   const inputs = {
     ...(await lab.inputs(hosts, OLD)),

@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => cache.remove())
 
-test('deploys with custom ports, names, user and paths', async () => {
+test('a deploy creates a cluster with custom ports, names, user and paths', async () => {
   const hosts = [1, 2, 3]
   const inputs = {
     ...(await lab.inputs(hosts, VERSION)),
@@ -66,7 +66,7 @@ test('deploys with custom ports, names, user and paths', async () => {
   passed(await run(health, cache.options))
 })
 
-test('deploys with the paths and certificate subject from docs/manual-setup.md', async () => {
+test('a deploy creates a cluster with the paths and certificate subject from docs/manual-setup.md', async () => {
   const first = firstCluster('docs/manual-setup.md')
   const names = ['bin-dir', 'ca-dir', 'certificate-subject']
   const given = Object.fromEntries(names.map((name) => [name, first[name] ?? '']))
@@ -82,7 +82,7 @@ test('deploys with the paths and certificate subject from docs/manual-setup.md',
   expect(await lab.on(4, 'ls -d /opt/kube /etc/kubernetes 2>/dev/null; true')).toBe('')
 })
 
-test('deploys with a separate WAL disk, overridden tuning flags, and an archive on the runner', async () => {
+test('a deploy creates a cluster with a separate WAL disk, overridden tuning flags, and an archive on the runner', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-archive-'))
   try {
     const archive = lab.mirror.archives[VERSION]?.file ?? ''

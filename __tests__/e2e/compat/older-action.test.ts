@@ -85,7 +85,7 @@ const withVersion = async ({ hosts, inputs }: Cluster, version: string): Promise
   inputs: { ...inputs, ...(await lab.inputs(hosts, version)) },
 })
 
-describe.each(RELEASED)('a cluster created by release %s', (revision) => {
+describe.each(RELEASED)('the current action on a cluster created by its release %s', (revision) => {
   let older: Awaited<ReturnType<typeof olderAction>>
 
   beforeAll(async () => {
@@ -110,7 +110,7 @@ describe.each(RELEASED)('a cluster created by release %s', (revision) => {
 
   for (const hosts of new Set([defaults, THREE])) {
     test(
-      `of size ${hosts.length} needs no restart, even after that release upgraded it`,
+      `restarts no member in a cluster of ${hosts.length}, even after that release upgraded etcd`,
       longUnless(hosts === defaults),
       async () => {
         const cluster = await found(hosts, FOUNDED)
@@ -124,7 +124,7 @@ describe.each(RELEASED)('a cluster created by release %s', (revision) => {
 
   for (const hosts of new Set([settings, THREE])) {
     test(
-      `of size ${hosts.length} with many custom settings needs no restart`,
+      `restarts no member in a cluster of ${hosts.length} with many custom settings`,
       longUnless(hosts === settings),
       async () => {
         await expectToStay(await found(hosts, newestIn(lab), SETTINGS))

@@ -14,7 +14,7 @@ import { passed } from '../support/shape.js'
 const FILE = '/run/etcd-deploy-etcd.lock'
 const OLDER = { run: 'https://ci/older/run/7', actor: 'octocat', since: '2026-11-23T08:00:00Z' }
 
-describe('a host locked by a run of an older release', () => {
+describe('a deploy to a host that an older release of the action has locked', () => {
   let lab: Lab
   let inputs: Record<string, string>
 
@@ -32,7 +32,7 @@ describe('a host locked by a run of an older release', () => {
     for (const fact of holder) expect(reportOf(result).failed?.why).toContain(fact)
   }
 
-  test('is refused until that run ends, and then deployed even if a local user locks the old lock file', async () => {
+  test('is refused until that run ends, and then succeeds even if a local user locks the old lock file', async () => {
     await writeFile(join(lab.dir, 'hosts/1/root/root/older-lock.sh'), OLDER_LOCK_SCRIPT)
     const coded = Buffer.from(JSON.stringify(OLDER)).toString('base64')
     await lab.on(

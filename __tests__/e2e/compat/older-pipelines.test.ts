@@ -129,31 +129,35 @@ for (const { revision, system } of CASES) {
   const isPromised = revision !== '69df501'
   const options = longUnless(isPromised && system === 'workflow')
 
-  test(`a ${system} written for ${revision} has the same results today`, options, async () => {
-    const lab = await e2eLab()
-    const older = await olderAction(revision)
-    onTestFinished(older.remove)
-    const founding = releasedSince('2ecca42e').includes(revision) ? OPEN_PEER_PORT : {}
-    const before = await runPipeline(lab, (inputs) => SYSTEMS[system]!(older.folder, inputs), founding)
-    const today = await runToday(lab, system)
+  test(
+    `a ${system} written for release ${revision} has the same results with the current action`,
+    options,
+    async () => {
+      const lab = await e2eLab()
+      const older = await olderAction(revision)
+      onTestFinished(older.remove)
+      const founding = releasedSince('2ecca42e').includes(revision) ? OPEN_PEER_PORT : {}
+      const before = await runPipeline(lab, (inputs) => SYSTEMS[system]!(older.folder, inputs), founding)
+      const today = await runToday(lab, system)
 
-    const failed = before.filter(([, { exitCode }]) => exitCode !== 0).map(([job]) => job)
-    expect(failed).toEqual(['unapproved', 'invalid', 'unhealthy'])
-    const compared = isPromised ? [...STEADY, 'plan-kind'] : STEADY
-    for (const [job, then] of before) {
-      const now = today.get(job)!
-      expect.soft(outcome(now, compared), job).toEqual(outcome(then, compared))
-      const emptied = Object.keys(then.outputs).filter((name) => then.outputs[name] && !now.outputs[name])
-      expect.soft(emptied, `outputs of ${job}`).toEqual([])
-      if (!isPromised) continue
-      // Before 186cb438, digests did not cover the certificates that a bootstrap issues.
-      const hasNewDigest = job === 'bootstrap' && !releasedSince('186cb438').includes(revision)
-      expect.soft(workOf(now) === workOf(then), `same work in the digest of ${job}`).toBe(!hasNewDigest)
-      expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
-      if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
-      const fields = new Set(fieldsIn(now.report))
-      const lost = fieldsIn(then.report).filter((field) => !fields.has(field))
-      expect.soft(lost, `report of ${job}`).toEqual([])
-    }
-  })
+      const failed = before.filter(([, { exitCode }]) => exitCode !== 0).map(([job]) => job)
+      expect(failed).toEqual(['unapproved', 'invalid', 'unhealthy'])
+      const compared = isPromised ? [...STEADY, 'plan-kind'] : STEADY
+      for (const [job, then] of before) {
+        const now = today.get(job)!
+        expect.soft(outcome(now, compared), job).toEqual(outcome(then, compared))
+        const emptied = Object.keys(then.outputs).filter((name) => then.outputs[name] && !now.outputs[name])
+        expect.soft(emptied, `outputs of ${job}`).toEqual([])
+        if (!isPromised) continue
+        // Before 186cb438, digests did not cover the certificates that a bootstrap issues.
+        const hasNewDigest = job === 'bootstrap' && !releasedSince('186cb438').includes(revision)
+        expect.soft(workOf(now) === workOf(then), `same work in the digest of ${job}`).toBe(!hasNewDigest)
+        expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
+        if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
+        const fields = new Set(fieldsIn(now.report))
+        const lost = fieldsIn(then.report).filter((field) => !fields.has(field))
+        expect.soft(lost, `report of ${job}`).toEqual([])
+      }
+    },
+  )
 }

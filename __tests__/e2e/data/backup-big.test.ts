@@ -33,10 +33,14 @@ const backup = async (): Promise<{ readonly result: RunResult; readonly peakMib:
   return withPeakMemory(started)
 }
 
-test('downloads a 1 GiB snapshot without buffering it in memory', { timeout: 1_800_000 }, async () => {
-  const small = await backup()
-  await fill(at.addresses[0]!, at.client, DATABASE_MIB)
-  const { result, peakMib } = await backup()
-  expect((await stat(result.outputs['snapshot-file'] ?? '')).size).toBeGreaterThan(DATABASE_MIB * MIB)
-  expect(peakMib - small.peakMib).toBeLessThan(GROWTH_MIB)
-})
+test(
+  'a backup downloads a 1 GiB snapshot without buffering it in memory',
+  { timeout: 1_800_000 },
+  async () => {
+    const small = await backup()
+    await fill(at.addresses[0]!, at.client, DATABASE_MIB)
+    const { result, peakMib } = await backup()
+    expect((await stat(result.outputs['snapshot-file'] ?? '')).size).toBeGreaterThan(DATABASE_MIB * MIB)
+    expect(peakMib - small.peakMib).toBeLessThan(GROWTH_MIB)
+  },
+)

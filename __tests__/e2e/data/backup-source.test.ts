@@ -98,7 +98,7 @@ describe('snapshots of a single member', () => {
     expect([left.length, left[0]]).toEqual([7, older[2]])
   })
 
-  test('a backup reports that no other member was compared, and fails on a record that etcd cannot read', async () => {
+  test('a backup reports that it had no other member to compare with, and fails if the database has a corrupt record', async () => {
     const alone = await go('backup', { 'snapshot-verify': 'restore' })
     passed(alone)
     expect(reportOf(alone).snapshot?.unchecked).toEqual([expect.stringContaining('not compared')])

@@ -21,7 +21,7 @@ beforeAll(async () => {
 }, 1_200_000)
 afterAll(() => cluster?.leave())
 
-test('defragments a half-empty 600 MiB database under load, the leader last', async () => {
+test('defrag handles a half-empty 600 MiB database under load, the leader last', async () => {
   // The disk is slow for a while after the database was written.
   const tool = `${etcdctl(cluster.lab, 1)} --command-timeout=120s`
   await cluster.lab.on(

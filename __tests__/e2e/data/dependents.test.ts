@@ -116,7 +116,7 @@ describe('systemd units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('are started by the next deploy after an interrupted run, which fails if one does not start', async () => {
+  test('are started by the next deploy after an interrupted run, and that deploy fails if one does not start', async () => {
     await cluster.lab.on(
       1,
       `printf '%s\\n' db.service bound.service >/var/lib/etcd-deploy/etcd/dependents; systemctl stop db bound; touch /run/broken`,
@@ -151,7 +151,7 @@ describe('systemd units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('are listed in a warning, if enabled, by the restore that undoes a destroy', async () => {
+  test('stay stopped when a destroyed cluster is restored, and a warning lists the enabled ones', async () => {
     const link = '/etc/systemd/system/multi-user.target.wants/db.service'
     await cluster.lab.on(2, `ln -s ../db.service ${link}; systemctl daemon-reload`)
     const { outputs } = await cluster.go('', { operation: 'destroy', confirm: cluster.state.id })

@@ -102,10 +102,10 @@ describe('destroy', () => {
   })
 })
 
-describe('destroy, repeatedly', { tags: ['long'] }, () => {
+describe('repeated destroy runs', { tags: ['long'] }, () => {
   beforeEach(() => resetHosts(lab, HOSTS))
 
-  test('leaves hosts that restore can use, and a repeated drill leaves no more files', async () => {
+  test('leave hosts that restore can use, and a second restore and destroy leave no additional files', async () => {
     const confirm = await deploy()
     const snapshot = (await action.succeed('backup', SNAPSHOTS)).outputs['snapshot']!
     await action.succeed('destroy', { confirm, ...DELETE })
@@ -124,7 +124,7 @@ describe('destroy, repeatedly', { tags: ['long'] }, () => {
     expect(await drill()).toEqual(await drill())
   })
 
-  test('is finished by the next run after a kill at any step', async () => {
+  test('finish a destroy that was killed while it stopped a member or deleted the data', async () => {
     const gates = await openGates(lab, HOSTS)
     for (const command of ['stop and disable the member', 'delete the data'])
       for (const fate of ['drop', 'orphan'] as const) {

@@ -36,14 +36,14 @@ const refusalOf = async (operation: Operation, more = {}) => {
 const OTHER = { 'expect-cluster-id': 'abc' }
 
 test.each((Object.keys(OPERATIONS) as Operation[]).filter((one) => one !== 'snapshots'))(
-  '%s refuses an unexpected cluster',
+  '%s refuses a cluster whose ID differs from expect-cluster-id',
   async (operation) =>
     expect(await refusalOf(operation, OTHER)).toEqual([
       ['health', 'status'].includes(operation) ? 'cluster' : 'unexpected-cluster',
     ]),
 )
 
-test('snapshots lists the files of any cluster, and diagnose accepts the expected one', async () => {
+test('snapshots ignores a different expect-cluster-id, and diagnose passes with the matching one', async () => {
   const listed = await cluster.go(VERSION, { operation: 'snapshots', ...OTHER })
   expect([listed.exitCode, shownLog(listed)]).toEqual([0, expect.stringContaining(clusterId)])
   const diagnosed = await cluster.go(VERSION, { operation: 'diagnose', 'expect-cluster-id': clusterId })

@@ -44,7 +44,7 @@ const listed = async (): Promise<readonly OldData[]> => {
 }
 const folders = () => action.onAll('ls -d /var/lib/etcd/member.* /srv/wal/wal.* 2>/dev/null | wc -l')
 
-test('restores a file on a host by its path, and lists the data that it replaced', async () => {
+test('restore accepts the path of a snapshot on a host, and the data that it replaced is listed afterwards', async () => {
   for (const host of [1, 2]) {
     await ctl(`put a ${host}`)
     await lab.on(host, `mkdir -p "$(dirname ${ON_HOST})"`)
@@ -68,7 +68,7 @@ test('restores a file on a host by its path, and lists the data that it replaced
   )
 })
 
-test('set-aside data restores single keys and undoes a restore and a destroy, without being modified', async () => {
+test('an old data directory kept by a restore or destroy can restore single keys or undo that run, and stays unmodified', async () => {
   const sums = `cd /var/lib/etcd; find member.*-${wayBack['restore-from']!.slice(-16)} -printf '%p %s %T@ %m %u\\n'`
   const before = await action.onAll(sums)
   await action.succeed('restore-keys', { ...wayBack, 'restore-keys': 'later/1' })
@@ -83,7 +83,7 @@ test('set-aside data restores single keys and undoes a restore and a destroy, wi
   expect(await action.onAll(sums)).toEqual(before)
 })
 
-test('a backup deletes only set-aside data older than remove-old-data, and a destroy lists the rest', async () => {
+test('a backup deletes only old data directories beyond the age in remove-old-data, and a destroy lists the rest', async () => {
   const time = wayBack['restore-from']!.slice(-16)
   await action.onAll(
     `mkdir /var/lib/etcd/member.removed-1; for old in /var/lib/etcd/*${time} /srv/wal/*${time}; do mv $old \${old%-*}-20200101T000000Z; done`,

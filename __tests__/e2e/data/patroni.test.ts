@@ -71,7 +71,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     await change('defragmentation', { operation: 'defrag', 'defrag-threshold': '0% 0MiB' })
   })
 
-  test("keeps its primary through a restore from before a switchover, if the plan's advice is followed", async () => {
+  test('keeps its primary when etcd is restored to before a switchover, if Patroni is paused as the plan advises', async () => {
     const { former, primary, restore } = await backUpAndSwitchOver()
     const plan = await go({ ...restore, operation: 'plan-restore' })
     expect(plan.log).toMatch(/clients will notice: Patroni \(\/service\/pg\).*patronictl pause --wait/)
@@ -90,7 +90,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     })
   })
 
-  test('elects the node with the newest data after an outage of etcd, as the plan advises', async () => {
+  test('promotes the node with the newest data after an etcd outage and restore, if Patroni keeps running as the plan advises', async () => {
     const { former, primary, restore } = await backUpAndSwitchOver()
     // The former primary falls behind, because it may no longer connect.
     await patroni.sql(primary, 'alter role replicator nologin')
@@ -114,7 +114,7 @@ describe.skipIf(missing)(missing ? `${TITLE} (skipped: ${missing})` : TITLE, () 
     await expect.poll(() => patroni.sql(former, `select id from writes where id = ${id}`)).toBe(id)
   })
 
-  test('loses its primary in spite of a pause if the leases are kept, as the plan warns', async () => {
+  test('restarts its primary in spite of a pause if an etcd restore keeps the leases', async () => {
     const { primary, restore } = await backUpAndSwitchOver()
     const before = (await patroni.states())[primary]
     await patroni.patronictl('pause', '--wait')

@@ -35,7 +35,7 @@ const measure = async (hosts: readonly number[], more: Readonly<Record<string, s
 }
 
 test(
-  'backs up 1 GiB encrypted to the runner and restores it to three hosts, in constant memory',
+  'a 1 GiB database is backed up encrypted to the runner and restored to three hosts, in constant memory',
   { timeout: 1_800_000 },
   async () => {
     const identity = await generateIdentity()

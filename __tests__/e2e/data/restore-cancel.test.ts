@@ -76,7 +76,7 @@ describe('an interrupted restore', () => {
     expect(await processes(cluster)).toEqual(running)
   })
 
-  test('needs no cancel if it was not recorded yet: the next deploy deletes its new data', async () => {
+  test('needs no cancel-restore if the hosts had not recorded it yet: the next deploy deletes the restored data', async () => {
     await killAt(['record the snapshot in use', 1])
     expect(await cluster.lab.on(1, 'ls -A /var/lib/etcd')).toContain('.etcd-deploy-restore')
     expect((await cluster.succeed({})).outputs['changed']).toBe('false')
@@ -146,7 +146,7 @@ describe('an interrupted restore', () => {
   })
 })
 
-test("an interrupted restore is cancelled in another tool's layout", LONG, async () => {
+test('cancel-restore undoes an interrupted restore of an adopted kubespray cluster', LONG, async () => {
   const [lab, hosts] = [await e2eLab(3), [1, 2, 3]]
   onTestFinished(() => blankHosts(lab, hosts))
   const cluster = await adopt(lab, 'kubespray', hosts)

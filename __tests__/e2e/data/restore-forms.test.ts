@@ -35,7 +35,7 @@ const testForm = (name: FormName): void => {
     await cluster.etcdctl('put', '/shop/b', 'later')
   })
 
-  test('restores a deleted key, with only hosts and a login', async () => {
+  test('gets a deleted key back from restore-keys, with only hosts and a login as inputs', async () => {
     const processes = await action.onAll('pgrep -x etcd')
     await action.succeed('restore', { 'restore-from': 'latest', 'restore-keys': '/shop/' })
     expect(await values()).toBe('saved\nlater\n')
@@ -44,7 +44,7 @@ const testForm = (name: FormName): void => {
   })
 
   if (!CHANGEABLE.includes(name)) {
-    test('refuses a full restore and a destroy', async () => {
+    test('is refused for a full restore and a destroy, because it runs in containers', async () => {
       const restore = await cluster.refusal('restore', { 'restore-from': snapshot, confirm })
       expect(kindsOf(restore)).toContain('not-ours-to-change')
       expect(kindsOf(await action.refusal('destroy', { confirm }))).toContain('destroy-container')
@@ -54,7 +54,7 @@ const testForm = (name: FormName): void => {
   }
 
   if (name === 'kubespray')
-    test('refuses a restore with another version, and accepts the advised inputs', async () => {
+    test('is refused for a restore with another etcd version, and the plan passes with the advised inputs', async () => {
       const asked = { 'restore-from': snapshot, confirm, version: LATEST[0] }
       const advised = advisedInputs(await cluster.refusal('plan-restore', asked), 'restore-keeps-release')
       await cluster.succeed('plan-restore', { ...asked, ...advised })

@@ -37,7 +37,7 @@ describe('a restore of keys with leases', () => {
     }
   }
 
-  test('lists the leased keys and affected clients, and revokes on request, even without SSH forwarding and after a kill', async () => {
+  test('lists the leased keys and affected clients, and revokes the leases on request, even without SSH forwarding and after a kill', async () => {
     await backUpWith('/locks/job/', 20)
     await cluster.ctl('put /apisix/routes/1 newer')
     const plan = await cluster.go('', cluster.asking({ operation: 'plan-restore' }))

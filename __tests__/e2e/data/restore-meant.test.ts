@@ -32,7 +32,7 @@ const ctl = (words: string): Promise<string> =>
   )
 const revision = async (): Promise<number> => Number(/"revision":(\d+)/.exec(await ctl('get x -w json'))?.[1])
 
-test('a later restore needs a new confirm, and restore-from: latest refuses an empty snapshot', async () => {
+test('repeating a restore days later needs a new confirm value, and restore-from: latest refuses an empty snapshot', async () => {
   const confirm = await deploy(PLACES)
   await ctl('put a 1')
   await action.succeed('backup')

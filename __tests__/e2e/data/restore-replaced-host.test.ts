@@ -57,13 +57,13 @@ const interruptedAndMoved = async (point: readonly [string, number]) => {
   return { cluster, withThird, moved }
 }
 
-test('an interrupted restore recognizes a moved host that has the restore record', async () => {
+test('an interrupted restore resumes on a host with a new address if that host has recorded the restore', async () => {
   const { cluster, withThird, moved } = await interruptedAndMoved(ALL_ASIDE)
   await cluster.succeed(withThird(moved))
   await cluster.expectRestored()
 }, 400_000)
 
-test('an interrupted restore succeeds with the advised new name for a moved host without the restore record', async () => {
+test('an interrupted restore resumes with the advised new member name if a host changed its address before recording the restore', async () => {
   const { cluster, withThird, moved } = await interruptedAndMoved(['record the restore as begun', 1])
   expect(findingsOf(failed(await cluster.go('', withThird(moved))))).toEqual([renameAdvice(moved)])
   await cluster.succeed({ ...withThird('renamed'), 'gone-members': moved })

@@ -121,7 +121,7 @@ test('an adopted member with v2 keys reaches 3.6 by following the advice, keepin
   expect((await cluster.succeed('plan', await asking(newest, WALS))).outputs['plan-kind']).toBe('none')
 }, 400_000)
 
-test('refuses to disable the v2 API of an adopted member whose v2 keys exist or need a login to read', async () => {
+test('a deploy refuses to disable the v2 API of an adopted member whose v2 keys exist or need a login to read', async () => {
   const cluster = await adopt(lab, 'kubespray', [1])
   const theirs = v2With('/usr/local/bin', '/etc/ssl/etcd/ssl/ca.pem', '/etc/ssl/etcd/ssl/admin-node1.pem')
   await lab.on(1, 'echo ETCD_ENABLE_V2=True >>/etc/etcd.env; systemctl restart etcd')

@@ -18,7 +18,7 @@ const shown = ({ screen }: Scene): string => screen.map(textOfLine).join('\n')
 const linesWith = ({ screen }: Scene, ...words: readonly string[]): readonly string[] =>
   screen.map(textOfLine).filter((line) => words.every((word) => line.includes(word)))
 
-test('the CLI goes from an empty repository to a restored key with only three flags', async () => {
+test('the CLI takes a user from an empty repository through deploy, upgrade and restore-keys with only three flags', async () => {
   const lab = await e2eLab()
   await resetHosts(lab, HOSTS)
   const home = mkdtempSync(join(tmpdir(), 'etcd-deploy-first-day-'))

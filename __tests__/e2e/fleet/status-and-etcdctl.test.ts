@@ -18,7 +18,7 @@ beforeAll(async () => {
 })
 afterAll(() => at.leave())
 
-describe('status', () => {
+describe('the status command', () => {
   const status = (more: Readonly<Record<string, string>> = {}): Promise<RunResult> =>
     at.go(VERSION, { operation: 'status', 'etcd-args': '', ...more })
   const membersIn = (result: RunResult) => reportOf(result).status?.members ?? []
@@ -48,7 +48,7 @@ describe('status', () => {
     expect(shownLog(health)).toContain(`Cluster ID       ${health.outputs['cluster-id']}`)
   })
 
-  test('marks what is unknown with endpoints or a login without root', async () => {
+  test('marks values as unknown if it cannot read them through endpoints or without root', async () => {
     const remote = await run({ ...(await endpointInputs(at, VERSION)), operation: 'status' }, at.options)
     passed(remote)
     expect(membersIn(remote).map(({ certificateDaysLeft: days }) => days! > 0)).toEqual([true, true, true])
@@ -71,7 +71,7 @@ describe('status', () => {
   })
 })
 
-describe('etcdctl', () => {
+describe('the etcdctl subcommand of the CLI', () => {
   const CTL = 'etcd-deploy etcdctl --'
   const typed = async (lines: string, more: Readonly<Record<string, string>> = {}) =>
     inShell(await at.inputs(VERSION, more), lines)
@@ -127,7 +127,7 @@ describe('etcdctl', () => {
     expect(result).toEqual({ code: 0, stdout: 'OK\n', stderr: '' })
   })
 
-  test('runs on this machine with endpoints', async () => {
+  test('runs etcdctl locally if endpoints is set instead of hosts', async () => {
     const result = await inShell(await endpointInputs(at, VERSION), `echo here | ${CTL} put from`)
     expect(result).toMatchObject({ code: 0, stdout: 'OK\n' })
   })

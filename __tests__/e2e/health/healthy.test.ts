@@ -10,7 +10,7 @@ const STRICT = { 'fail-on': 'warning' }
 const HEALTH_MODES = MODES.filter((mode) => mode !== 'diagnose')
 
 onEachRelease((test) => {
-  test('an idle cluster has no finding in any mode, also right after a rolling restart', async ({
+  test('health reports no problem for an idle cluster in any mode, also right after a rolling restart', async ({
     check,
     operate,
   }) => {
@@ -26,14 +26,17 @@ onEachRelease((test) => {
     expect(await findings()).toEqual(none)
   })
 
-  test('fail-on: warning ignores the advisory about the etcd release', async ({ check, version }) => {
+  test('health with fail-on: warning still passes if the only warning is about the etcd release', async ({
+    check,
+    version,
+  }) => {
     for (const { result } of await Promise.all(HEALTH_MODES.map((mode) => check(mode, STRICT)))) {
       passed(result)
       expect(result.warnings).toEqual(version === VERSION ? [expect.stringContaining(VERSION)] : [])
     }
   })
 
-  test("fail-on: warning fails on a health rule's warning", async (target) => {
+  test('health with fail-on: warning fails on a warning about file descriptors', async (target) => {
     const { fix } = await connectClients(target, 820)
     const checks = await Promise.all(HEALTH_MODES.map((mode) => target.check(mode, STRICT))).finally(fix)
     for (const { mode, result, findings } of checks) {

@@ -21,16 +21,19 @@ describe.each(['a certificate', 'a password'])('a healthy cluster with %s', { ta
     return cluster.cleanUp
   })
 
-  test.each(['idle', 'busy'])(`passes ${CHECKS} checks while the machine is %s`, async (load) => {
-    if (load === 'busy') occupyAllCores()
-    const failures: string[] = []
-    for (let number = 0; number < CHECKS; number++) {
-      const mode = CHECK_MODES[number % CHECK_MODES.length]!
-      // A long wait would hide probes that fail.
-      const inputs = { 'health-timeout': '5s', ...(load === 'idle' && { 'fail-on': 'warning' }) }
-      const { exitCode, outputs } = await cluster.check(mode, inputs)
-      if (exitCode !== 0) failures.push(`check ${number} with ${mode}: ${outputs['failure']}`)
-    }
-    expect(failures).toEqual([])
-  })
+  test.each(['idle', 'busy'])(
+    `passes ${CHECKS} health checks in a row while the machine is %s`,
+    async (load) => {
+      if (load === 'busy') occupyAllCores()
+      const failures: string[] = []
+      for (let number = 0; number < CHECKS; number++) {
+        const mode = CHECK_MODES[number % CHECK_MODES.length]!
+        // A long wait would hide probes that fail.
+        const inputs = { 'health-timeout': '5s', ...(load === 'idle' && { 'fail-on': 'warning' }) }
+        const { exitCode, outputs } = await cluster.check(mode, inputs)
+        if (exitCode !== 0) failures.push(`check ${number} with ${mode}: ${outputs['failure']}`)
+      }
+      expect(failures).toEqual([])
+    },
+  )
 })

@@ -14,7 +14,9 @@ const inBothJobs = (alert: string, member = ''): string[] =>
 
 const seriesIn = (metrics: string): readonly string[] => metrics.match(/^etcd_deploy_\w+\{.*\}/gm) ?? []
 
-test('the metrics of every mode fire and clear the documented alerts', async ({ skip }) => {
+test('the Prometheus metrics that health writes in every mode fire and clear the documented alerts', async ({
+  skip,
+}) => {
   const tool = findTool('prometheus')
   if ('missing' in tool) return skip(tool.missing)
   const { publish, alerts, countSeries } = await startMonitoring(tool.path)

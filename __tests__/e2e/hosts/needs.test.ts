@@ -45,7 +45,7 @@ const follow = async (result: RunResult, kind: string, command: RegExp): Promise
 const remove = (program: string) => lab.on(1, `mv /usr/bin/${program} /usr/bin/${program}.away`)
 const install = (program: string) => lab.on(1, `mv /usr/bin/${program}.away /usr/bin/${program}`)
 
-describe('host requirements', { timeout: 300_000 }, () => {
+describe('the check of host requirements', { timeout: 300_000 }, () => {
   test('reports missing tar, inaccessible directories, an old systemd and a non-empty data-dir at once', async () => {
     await remove('tar')
     await lab.on(1, `${systemdOf(237)} umask 027; mkdir -p /opt/kube/bin /etc/kubernetes`)

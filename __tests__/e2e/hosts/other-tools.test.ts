@@ -65,23 +65,27 @@ describe("kubeasz's cluster with the tools of CentOS 7", { timeout: 400_000 }, (
 test.each([
   ['uutils', TOOLS_OF_UUTILS],
   ['util-linux 2.23 and coreutils 8.22', TOOLS_OF_CENTOS_7],
-])('a new member with %s owns its files, and is restored', { timeout: 300_000 }, async (_, tools) => {
-  await blankHosts(lab, [1])
-  await lab.on(1, tools)
-  const inputs = await lab.inputs([1], VERSION)
-  const succeed = async (more: Readonly<Record<string, string>>) => {
-    const result = await run({ ...inputs, ...more })
-    expect(result.exitCode, shownLog(result)).toBe(0)
-    return result.outputs
-  }
-  const owners = () => lab.on(1, 'stat -c %U:%G /var/lib/etcd /etc/kubernetes/ssl/etcd-key.pem | uniq')
-  const confirm = (await succeed({}))['cluster-id']!
-  expect((await owners()).trim()).toBe('etcd:etcd')
-  const snapshot = (await succeed({ operation: 'backup' }))['snapshot']!
-  await succeed({ operation: 'restore', 'restore-from': snapshot, confirm })
-  await succeed({ 'service-user': 'keeper', 'allow-downtime': 'true' })
-  expect((await owners()).trim()).toBe('keeper:keeper')
-})
+])(
+  'on a host with %s, deploy, restore and a change of service-user work, and the service user owns its files',
+  { timeout: 300_000 },
+  async (_, tools) => {
+    await blankHosts(lab, [1])
+    await lab.on(1, tools)
+    const inputs = await lab.inputs([1], VERSION)
+    const succeed = async (more: Readonly<Record<string, string>>) => {
+      const result = await run({ ...inputs, ...more })
+      expect(result.exitCode, shownLog(result)).toBe(0)
+      return result.outputs
+    }
+    const owners = () => lab.on(1, 'stat -c %U:%G /var/lib/etcd /etc/kubernetes/ssl/etcd-key.pem | uniq')
+    const confirm = (await succeed({}))['cluster-id']!
+    expect((await owners()).trim()).toBe('etcd:etcd')
+    const snapshot = (await succeed({ operation: 'backup' }))['snapshot']!
+    await succeed({ operation: 'restore', 'restore-from': snapshot, confirm })
+    await succeed({ 'service-user': 'keeper', 'allow-downtime': 'true' })
+    expect((await owners()).trim()).toBe('keeper:keeper')
+  },
+)
 
 test('with service-user: root, deploy and a test restore work from a restricted directory while /run is noexec', async () => {
   await blankHosts(lab, [1])

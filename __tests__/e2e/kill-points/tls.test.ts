@@ -98,7 +98,7 @@ test.each([
   ['only', 'only'],
   ['only', 'both'],
 ] as const)(
-  'a run with tls: %s is killed during every change, and a run with tls: "%s" converges',
+  'after a run with tls: %s is killed at any of its changes, a run with tls: "%s" converges',
   UNHURRIED,
   async (tls, then) => {
     const victims = await tlsVictims(await e2eLab(), tls, then)

@@ -105,23 +105,31 @@ describe('a member that this action installed', () => {
     return inputs
   }
 
-  test('keeps an empty plan and its approved upgrade through ordinary host events', LONG, async () => {
-    const upgrade = { ...(await lab.inputs([1], VERSION)), ...CHANGE }
-    await expectNoEffectOfEvents(1, 'etcd', await deployed(), upgrade)
-  })
+  test(
+    'keeps an empty plan and a valid upgrade approval through package upgrades, clock steps and other host events',
+    LONG,
+    async () => {
+      const upgrade = { ...(await lab.inputs([1], VERSION)), ...CHANGE }
+      await expectNoEffectOfEvents(1, 'etcd', await deployed(), upgrade)
+    },
+  )
 
-  test('without a record, as after older releases, is not restarted unless mtimes change', LONG, async () => {
-    const approval = await approveChange(await deployed(), CHANGE)
-    await lab.on(1, `rm -f ${RECORD}`)
-    await outlastClockGrain()
-    for (const [event, script] of Object.entries(EVENTS)) {
-      await lab.on(1, script)
-      await approval.expectSamePlans(event)
-    }
-    await reboot(1, 'etcd')
-    await lab.on(1, ENABLE_UNIT)
-    await approval.expectSamePlans('a reboot')
-  })
+  test(
+    'is not restarted after host events even without the .etcd.loaded state file, which older releases did not write',
+    LONG,
+    async () => {
+      const approval = await approveChange(await deployed(), CHANGE)
+      await lab.on(1, `rm -f ${RECORD}`)
+      await outlastClockGrain()
+      for (const [event, script] of Object.entries(EVENTS)) {
+        await lab.on(1, script)
+        await approval.expectSamePlans(event)
+      }
+      await reboot(1, 'etcd')
+      await lab.on(1, ENABLE_UNIT)
+      await approval.expectSamePlans('a reboot')
+    },
+  )
 
   const UNREAD_UNIT = 'systemd has not read the latest etcd.service'
   const UNREAD_CA = 'runs with the CA it read before ca.pem was last changed'
@@ -140,28 +148,36 @@ describe('a member that this action installed', () => {
     ['a CA file that was moved back', `${OTHER_CA}; mv /root/before ${CA}`, UNREAD_CA],
   ]
 
-  test.each(['with', 'without'])('is restarted for each real change, %s a record', LONG, async (record) => {
-    const inputs = await deployed()
-    for (const [name, script, reason] of EDITS) {
-      if (record === 'without') await lab.on(1, `rm -f ${RECORD}`)
-      await lab.on(1, `${ENABLE_UNIT}; ${script}`)
-      const result = succeeded(await run(inputs))
-      expect(result.outputs['plan'], `${name}\n${shownLog(result)}`).toContain(reason)
-    }
-    expect(succeeded(await run({ ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
-  })
+  test.each(['with', 'without'])(
+    'is restarted for each real edit of its files, %s the .etcd.loaded state file',
+    LONG,
+    async (record) => {
+      const inputs = await deployed()
+      for (const [name, script, reason] of EDITS) {
+        if (record === 'without') await lab.on(1, `rm -f ${RECORD}`)
+        await lab.on(1, `${ENABLE_UNIT}; ${script}`)
+        const result = succeeded(await run(inputs))
+        expect(result.outputs['plan'], `${name}\n${shownLog(result)}`).toContain(reason)
+      }
+      expect(succeeded(await run({ ...inputs, operation: 'plan' })).outputs['plan-kind']).toBe('none')
+    },
+  )
 })
 
-test('an adopted member is unaffected by ordinary host events, but not by an edit', LONG, async () => {
-  const cluster = await adopt(lab, 'config-file', [2])
-  const service = cluster.form.placesOn(2).service!
-  const inputs = { ...cluster.inputs, ...QUICK }
-  await cluster.succeed('restart', QUICK)
-  await expectNoEffectOfEvents(2, service, inputs, { version: VERSION })
+test(
+  "an adopted member's plan ignores package upgrades and clock steps, but detects an edited config file",
+  LONG,
+  async () => {
+    const cluster = await adopt(lab, 'config-file', [2])
+    const service = cluster.form.placesOn(2).service!
+    const inputs = { ...cluster.inputs, ...QUICK }
+    await cluster.succeed('restart', QUICK)
+    await expectNoEffectOfEvents(2, service, inputs, { version: VERSION })
 
-  // The mtime stays, so only the checksum shows this edit.
-  const config = '/etc/etcd/prod.yml'
-  await lab.on(2, `echo 'snapshot-count: 777' >>${config}; touch -d '1 day ago' ${config}`)
-  const refusal = await cluster.refusal('plan', { ...QUICK, 'etcd-args': '--max-wals=7' })
-  expect(kindsOf(refusal)).toEqual(['edited-since-start'])
-})
+    // The mtime stays, so only the checksum shows this edit.
+    const config = '/etc/etcd/prod.yml'
+    await lab.on(2, `echo 'snapshot-count: 777' >>${config}; touch -d '1 day ago' ${config}`)
+    const refusal = await cluster.refusal('plan', { ...QUICK, 'etcd-args': '--max-wals=7' })
+    expect(kindsOf(refusal)).toEqual(['edited-since-start'])
+  },
+)

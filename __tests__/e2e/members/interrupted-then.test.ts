@@ -62,7 +62,7 @@ describe('a run with different inputs after an interrupted run', () => {
     await cluster.expectClean()
   })
 
-  test('the host finishes a move that was cancelled, and the old inputs move it back', async () => {
+  test('the host finishes a data move after the run was cancelled, and a deploy with the old data-dir moves it back', async () => {
     const members = await memberList()
     const host = await interrupt('SIGINT')
     await cluster.onAll('rm /usr/local/bin/mv')
@@ -72,7 +72,7 @@ describe('a run with different inputs after an interrupted run', () => {
     await endsIn(OLD, await cluster.go(VERSION, into(OLD)), members)
   })
 
-  test('the next run rolls back a move that was killed on its host, and replaces no member', async () => {
+  test('the next run rolls back a data move that was killed on its host, and replaces no member', async () => {
     const members = await memberList()
     const host = await interrupt('SIGKILL')
     // The move's processes are those that hold the lock of the state directory.
@@ -86,7 +86,7 @@ describe('a run with different inputs after an interrupted run', () => {
     await endsIn(OLD, await cluster.go(VERSION, { 'data-dir': OLD }), members)
   })
 
-  test('a host that loses power during a move boots with its data in the old directory', async () => {
+  test('a host that loses power during a data move boots with its data in the old directory', async () => {
     const members = await memberList()
     const host = await interrupt('SIGKILL')
     await cluster.lab.command('kill', String(host))
@@ -123,7 +123,7 @@ describe('a run with different inputs after an interrupted run', () => {
   })
 })
 
-describe('the advice for a cluster whose service was renamed on only some members', () => {
+describe('a cluster whose systemd service was renamed on only some members', () => {
   let cluster: AtWork
 
   shareUntilFailure(async () => {
@@ -141,7 +141,7 @@ describe('the advice for a cluster whose service was renamed on only some member
     return reportOf(await cluster.go(VERSION, { 'service-name': name, ...more })).failed?.advice
   }
 
-  test('makes a refused port change succeed', async () => {
+  test('refuses a port change, and accepts it after the rename is finished as advised', async () => {
     const port = { 'client-port': '2479' }
     expect(await adviceOn('second', port)).toEqual([
       { asBefore: ['hosts', 'client-port', 'peer-port'], isFirst: true },
@@ -151,7 +151,7 @@ describe('the advice for a cluster whose service was renamed on only some member
     expect(await servicesRunning('second')).toBe(3)
   })
 
-  test('makes a refused member removal succeed', async () => {
+  test('refuses a member removal, and accepts it after the advice is followed', async () => {
     const fewer = { hosts: `${cluster.addresses.join('\n')} leave` }
     expect(await adviceOn('third', fewer)).toEqual([{ onlyHosts: cluster.addresses, isFirst: true }])
     passed(await cluster.go(VERSION, { 'service-name': 'third' }))

@@ -9,7 +9,7 @@ import { passed, shownLog } from '../support/shape.js'
 import { readBack } from '../support/writers.js'
 
 /** The member's host is no longer in `hosts`, so only etcd's API can provide information about it. */
-describe('replacing a running member with prune alone', () => {
+describe('replacing a running member by editing hosts and setting prune', () => {
   let cluster: AtWork
 
   beforeEach(async () => {

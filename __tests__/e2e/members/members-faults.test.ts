@@ -44,7 +44,7 @@ const converges = async (hosts: string, members: number): Promise<void> => {
 const blackhole = (): string =>
   `ip route replace blackhole ${address(1)}; ip route replace blackhole ${address(2)}`
 
-describe('a fault while adding or removing a member', () => {
+describe('a deploy that meets a fault while adding or removing a member', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, VERSION)
     return () => cluster.leave()

@@ -96,7 +96,7 @@ const expectAt = async (place: Place, result: RunResult): Promise<void> => {
 // With so few members, stopping one loses the quorum that a change of the member list needs. So a run must
 // not depend on such a change while a member is stopped.
 for (const size of [1, 2]) {
-  describe(`moving a member in a cluster of ${size}`, longUnless(size === 2), () => {
+  describe(`moving a member to another address in a cluster of ${size}`, longUnless(size === 2), () => {
     shareUntilFailure(async () => {
       cluster = await clusterAtWork(size, VERSION, { 'allow-even-members': 'true' })
       current = 'home'
@@ -177,21 +177,25 @@ for (const size of [1, 2]) {
 
     for (const [command, fate] of MOMENTS) {
       const isUsual = command === 'restart etcd' && fate === 'orphan'
-      test(`finishes the move after a run was killed: ${command}, ${fate}`, longUnless(isUsual), async () => {
-        await beginAt('home')
-        const inputs = { ...(await inputsFor('another address')), ...DOWNTIME }
-        const started = await start(inputs, { ...cluster.options, post: false })
-        gates.decide(async ({ name }) => {
-          if (!name.startsWith(command)) return 'run'
-          gates.decide(() => 'run')
-          started.signal('SIGKILL')
-          await started.done
-          return fate
-        })
-        const killed = await started.done
-        expect(killed.signal, shownLog(killed)).toBe('SIGKILL')
-        await expectAt('another address', await run(inputs, cluster.options))
-      })
+      test(
+        `is finished by the next run after a kill at the command "${command}" (${fate})`,
+        longUnless(isUsual),
+        async () => {
+          await beginAt('home')
+          const inputs = { ...(await inputsFor('another address')), ...DOWNTIME }
+          const started = await start(inputs, { ...cluster.options, post: false })
+          gates.decide(async ({ name }) => {
+            if (!name.startsWith(command)) return 'run'
+            gates.decide(() => 'run')
+            started.signal('SIGKILL')
+            await started.done
+            return fate
+          })
+          const killed = await started.done
+          expect(killed.signal, shownLog(killed)).toBe('SIGKILL')
+          await expectAt('another address', await run(inputs, cluster.options))
+        },
+      )
     }
   })
 }

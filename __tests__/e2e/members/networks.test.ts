@@ -10,7 +10,7 @@ import { readBack, startWriter } from '../support/writers.js'
 
 const QUICK = { 'certificate-key': 'ecdsa-p256', snapshot: 'never' }
 
-describe('members with listen= and peer=', () => {
+describe('members with listen= and peer= in hosts', () => {
   let cluster: AtWork
   /** The hosts' IPv6 addresses, which form a separate network. */
   let second: readonly string[]

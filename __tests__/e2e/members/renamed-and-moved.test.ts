@@ -4,7 +4,7 @@ import { reportOf } from '../support/findings.js'
 import { VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
 
-test('actionable advice: a new service-name with a new port is refused, and the advice leads to both', async () => {
+test('actionable advice: changing service-name and a port at once is refused, and succeeds in the two advised runs', async () => {
   const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
   onTestFinished(() => cluster.leave())
   passed(await cluster.go(VERSION, { 'peer-port': '2480' }))
@@ -18,7 +18,7 @@ test('actionable advice: a new service-name with a new port is refused, and the 
   expect(await cluster.lab.on(1, 'systemctl cat other')).toMatch(/--listen-peer-urls=\S+:2580 /)
 }, 300_000)
 
-test('actionable advice: a renamed service gets a new bin-dir and a new port in two runs', async () => {
+test('actionable advice: changing bin-dir and a port of a renamed service at once is refused, and succeeds in the two advised runs', async () => {
   const cluster = await clusterAtWork(1, VERSION, { 'allow-downtime': 'true' })
   onTestFinished(() => cluster.leave())
   passed(await cluster.go(VERSION, { 'service-name': 'other' }))
@@ -44,7 +44,7 @@ const renamedAfterLeave = async () => {
   return cluster
 }
 
-test('a host that rejoins after a rename loses its old unit, so later runs see one cluster', async () => {
+test('a host that rejoins after the service was renamed loses its old unit, so later runs see one cluster', async () => {
   const cluster = await renamedAfterLeave()
   passed(await cluster.go(VERSION, RENAMED))
   expect(await cluster.lab.on(2, 'systemctl show -p LoadState etcd')).toBe('LoadState=not-found\n')
@@ -53,7 +53,7 @@ test('a host that rejoins after a rename loses its old unit, so later runs see o
   passed(await cluster.go(VERSION, { ...RENAMED, 'service-name': 'etcd', 'service-user': 'other' }))
 }, 400_000)
 
-test('a restore onto a host that left before a rename removes its old unit', async () => {
+test('a restore onto a host that left before the service was renamed removes its old unit', async () => {
   const cluster = await renamedAfterLeave()
   const hosts = cluster.lab.hosts[0]!.address
   const backup = await cluster.go(VERSION, { ...RENAMED, hosts, operation: 'backup' })
@@ -72,7 +72,7 @@ test('a new cluster on a host that left another one removes the old unit', async
   passed(await cluster.go(VERSION, { hosts, operation: 'health' }))
 }, 400_000)
 
-test("an old unit that hides a package's unit stays when its host rejoins", async () => {
+test("a host that rejoins after the service was renamed keeps its old unit if that overrides a package's unit", async () => {
   const cluster = await renamedAfterLeave()
   const hidden = '/usr/local/lib/systemd/system/etcd.service'
   await cluster.lab.on(

@@ -14,7 +14,7 @@ const SSL = '/etc/kubernetes/ssl'
  * States from docs/develop/states.md that no other test covers on real hosts. An ordinary deploy repairs
  * each.
  */
-describe('repairing one member of three', () => {
+describe('a deploy that repairs one member of three', () => {
   let cluster: AtWork
 
   shareUntilFailure(async () => {

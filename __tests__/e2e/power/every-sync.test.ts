@@ -71,36 +71,39 @@ const OPERATIONS: Readonly<Record<string, Operation>> = {
 
 const lab = usePowerLab()
 
-describe.each(FILE_SYSTEMS)('a power loss at every sync on host %i (%s)', (host, fileSystem) => {
-  test.for(Object.entries(OPERATIONS))(
-    '%s',
-    { timeout: 3_600_000 },
-    async ([name, { prepare, mayStayStopped }]) => {
-      await lab().command('wipe', String(host))
-      await addDisks(lab(), [host], '/srv')
-      const cluster = await powerCluster(lab(), [host])
-      await cluster.go('deploy')
-      await cluster.write()
-      const inputs = await prepare(cluster)
-      await lab().on(host, PAUSING_SYNC)
-      await lab().command('flush', String(host))
+describe.each(FILE_SYSTEMS)(
+  'the next deploy recovers from a power loss at every sync on host %i (%s)',
+  (host, fileSystem) => {
+    test.for(Object.entries(OPERATIONS))(
+      '%s',
+      { timeout: 3_600_000 },
+      async ([name, { prepare, mayStayStopped }]) => {
+        await lab().command('wipe', String(host))
+        await addDisks(lab(), [host], '/srv')
+        const cluster = await powerCluster(lab(), [host])
+        await cluster.go('deploy')
+        await cluster.write()
+        const inputs = await prepare(cluster)
+        await lab().on(host, PAUSING_SYNC)
+        await lab().command('flush', String(host))
 
-      const states = await statesDuring(lab(), host, () => cluster.go('deploy', inputs))
-      expect(states.length).toBeGreaterThan(3)
-      for (const state of states) {
-        try {
-          await lab().command('load', state, String(host))
-          await lab().command('boot', String(host))
-          if (!mayStayStopped) await cluster.expectServing()
-          await cluster.go('deploy', inputs)
-          await cluster.expectServing()
-          // Some scripts clean up after their run has ended.
-          await expect.poll(() => leftoversOn(lab(), host), { timeout: 30_000 }).toEqual([])
-        } catch (cause) {
-          throw new Error(`after a power loss at ${state} of ${states.length}`, { cause })
+        const states = await statesDuring(lab(), host, () => cluster.go('deploy', inputs))
+        expect(states.length).toBeGreaterThan(3)
+        for (const state of states) {
+          try {
+            await lab().command('load', state, String(host))
+            await lab().command('boot', String(host))
+            if (!mayStayStopped) await cluster.expectServing()
+            await cluster.go('deploy', inputs)
+            await cluster.expectServing()
+            // Some scripts clean up after their run has ended.
+            await expect.poll(() => leftoversOn(lab(), host), { timeout: 30_000 }).toEqual([])
+          } catch (cause) {
+            throw new Error(`after a power loss at ${state} of ${states.length}`, { cause })
+          }
         }
-      }
-      console.log(`${name} on ${fileSystem}: ${states.length} cuts`)
-    },
-  )
-})
+        console.log(`${name} on ${fileSystem}: ${states.length} cuts`)
+      },
+    )
+  },
+)

@@ -6,7 +6,7 @@ import { addDisks, FILE_SYSTEMS, usePowerLab } from './disks.js'
 const lab = usePowerLab()
 beforeAll(() => addDisks(lab(), HOSTS, '/srv'))
 
-describe.each(FILE_SYSTEMS)("the lab's disk on host %i (%s)", (host, fileSystem) => {
+describe.each(FILE_SYSTEMS)('the simulated disk of test host %i (%s)', (host, fileSystem) => {
   const on = (line: string) => lab().on(host, line)
   const command = (...words: readonly string[]) => lab().command(...words, String(host))
   const writeBoth = (name: string) =>

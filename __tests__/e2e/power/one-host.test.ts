@@ -9,7 +9,7 @@ import { cutPower, FILE_SYSTEMS, usePowerLab } from './disks.js'
 
 const lab = usePowerLab()
 
-test('without syncs, a deploy loses files on btrfs', async () => {
+test("the power loss simulation detects lost files on btrfs if a deploy's sync calls are disabled", async () => {
   await lab().on(3, standIn('sync', 'exit 0'))
   await lab().command('flush', '3')
   await (await powerCluster(lab(), [3])).go('deploy')

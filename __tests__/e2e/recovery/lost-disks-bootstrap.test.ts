@@ -108,7 +108,7 @@ describe('a runner that is killed at the end of a bootstrap', () => {
     expect(again.outputs['changed']).toBe('false')
   }
 
-  test("the next run adds the unit's missing WAL assertion without a restart", () =>
+  test("the next run adds the unit's missing AssertPathExists for the WAL without a restart", () =>
     leavesToNextRun(/have systemd read it/, GUARDED, [GUARDED, BEGUN, GUARDED]))
 
   test('the next run removes the leftover bootstrap marker file without a restart', { tags: ['long'] }, () =>

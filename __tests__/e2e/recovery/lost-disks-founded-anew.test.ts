@@ -45,7 +45,7 @@ describe('an empty cluster with the old IDs, formed by a majority that lost its 
     return () => cluster.leave()
   })
 
-  test('is not joined by the member that still holds the old data', async () => {
+  test('is refused by deploy, which does not start the member that still holds the old data', async () => {
     const { lab, name } = cluster
     expect(findingsOf(await refusedAlike(cluster, VERSION))).toContainEqual(
       finding('data-of-unstarted-member', name(1), 'keep /var/lib/etcd'),
@@ -57,7 +57,7 @@ describe('an empty cluster with the old IDs, formed by a majority that lost its 
     expect(await lab.on(1, DATA)).toBe(before)
   })
 
-  test('is not started together with that member after all were stopped', async () => {
+  test('is still refused by deploy after all members were stopped', async () => {
     await cluster.onAll('systemctl stop etcd')
     expect(findingsOf(await refusedAlike(cluster, VERSION))).toContainEqual(
       finding('data-of-unstarted-member', cluster.name(1)),

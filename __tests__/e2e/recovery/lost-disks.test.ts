@@ -60,7 +60,7 @@ for (const [history, make, states] of CLUSTERS) {
       expect(result.outputs['changed']).toBe('false')
     }
 
-    test('gets units that assert that the WAL exists, without a restart', async () => {
+    test('gets units with AssertPathExists for the WAL, without a restart', async () => {
       const before = await processes(cluster)
       const guarded = await isGuarded()
       const { plan } = reportOf(await cluster.go(VERSION, { operation: 'plan' }))

@@ -6,7 +6,7 @@ import { passed } from '../support/shape.js'
 /** This release's database keeps the peer URL with which a member joined, and no name. */
 const RELEASE = '3.5.16'
 
-test('force-new-cluster matches members that joined and then changed their peer port to their hosts', async () => {
+test('force-new-cluster finds the host of each member, also of members that joined later and then changed their peer port', async () => {
   const cluster = await clusterAtWork(3, RELEASE, { 'etcd-args': '--snapshot-count=10' }, 1)
   onTestFinished(() => cluster.leave())
   const moved = await cluster.go(RELEASE, { 'peer-port': '2480' })

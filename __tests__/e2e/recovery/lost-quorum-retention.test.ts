@@ -8,7 +8,7 @@ import { passed, succeeded } from '../support/shape.js'
 
 const INCOMPLETE_COPY = '/var/lib/etcd/member.kept-1-20260101T000000Z.part'
 
-test('a rebuild lists and deletes the snapshots beyond snapshot-keep', async () => {
+test('force-new-cluster lists in its plan, and deletes, the snapshots beyond snapshot-keep', async () => {
   const cluster = await clusterAtWork(3, VERSION, { 'snapshot-keep': '1' })
   onTestFinished(() => cluster.leave())
   const storedOnFirst = async () => (await cluster.lab.on(1, 'ls /var/backups/etcd/*.db')).trim().split('\n')

@@ -91,7 +91,7 @@ describe('a stopped cluster that added members on an early 3.5 release', () => {
   })
 })
 
-describe('a cluster that was restored from a snapshot on all hosts', () => {
+describe('a cluster that was restored by hand on all hosts', () => {
   let cluster: AtWork
 
   shareUntilFailure(async () => {
@@ -114,7 +114,7 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
     return () => cluster.leave()
   })
 
-  test('is refused with advice to chown its data, before any other problem', async () => {
+  test('is refused with advice to chown the data that root owns, even with force-new-cluster', async () => {
     const { lab, hosts, name } = cluster
     await lab.on(1, 'chown -R etcd: /var/lib/etcd')
     for (const more of [{}, { 'force-new-cluster': name(1), confirm: 'c0ffee' }]) {
@@ -134,7 +134,7 @@ describe('a cluster that was restored from a snapshot on all hosts', () => {
     }
   })
 
-  test('counts only the members since the restore for its quorum', async () => {
+  test('has its quorum computed without the members from before the restore', async () => {
     const { name, onAll } = cluster
     await onAll('chown -R etcd: /var/lib/etcd; systemctl reset-failed etcd; systemctl start --no-block etcd')
     await onAll(RUNNING)
@@ -180,7 +180,7 @@ describe('a cluster whose hosts all changed their addresses', () => {
     return () => cluster.leave()
   })
 
-  test('is refused with the lost addresses, even with force-new-cluster, and no data is set aside', async () => {
+  test('is refused with each old and new address, even with force-new-cluster, and its data stays in place', async () => {
     const { addresses, name } = cluster
     for (const more of [{}, { 'force-new-cluster': name(1), confirm: 'c0ffee' }]) {
       // systemd keeps restarting the members, so the hosts cannot be compared before and after.

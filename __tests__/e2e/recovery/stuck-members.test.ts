@@ -68,7 +68,7 @@ describe('stuck members in a cluster of three', () => {
     await expectKeys()
   })
 
-  test('a member without its database is not stopped, and can be replaced after a backup', async () => {
+  test('no operation stops a member whose database file was deleted, and a deploy replaces it once it is stopped by hand', async () => {
     const [host, before] = [await firstFollower(), await cluster.starts()]
     await cluster.lab.on(host, `rm ${DATABASE}`)
     for (const [operation, more] of [

@@ -82,7 +82,7 @@ test('client ports that drop packets on every host block nothing, and health rep
   passed(await operate('restart'))
 })
 
-test('a deploy rolls back a member whose client port closes, even without SSH forwarding, unless that is accepted', async () => {
+test('a deploy rolls back a member whose client port becomes unreachable, even without SSH forwarding, and the advice unblocks the next run', async () => {
   const config = '/etc/ssh/sshd_config.d/00-no-forwarding.conf'
   await cluster.onAll(`echo 'AllowTcpForwarding no' >${config} && ${SSHD_ANEW}`)
   onTestFinished(async () => void (await cluster.onAll(`rm ${config} && ${SSHD_ANEW}`)))

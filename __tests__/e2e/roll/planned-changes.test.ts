@@ -43,7 +43,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'run etcdctl lease revoke': ['certificates', 'roll'],
 }
 
-describe('planned changes only: every change on a host is in a stage of the plan that was shown', () => {
+describe('planned changes only: every change that a deploy makes on a host is listed in its plan', () => {
   let lab: Lab
   let gates: Gates
   const ran = new Set<string>()
@@ -81,7 +81,7 @@ describe('planned changes only: every change on a host is in a stage of the plan
     return { shown, outside, writes: writes.length }
   }
 
-  test('in a bootstrap, a run with nothing to change, a correction, a renewal and a rolling upgrade', async () => {
+  test('for a bootstrap, a run with nothing to change, a drift correction, a certificate renewal and a rolling upgrade', async () => {
     expect(await deploy({})).toMatchObject({
       shown: expect.arrayContaining(['prepare', 'found']),
       outside: [],

@@ -71,7 +71,7 @@ describe('log and summary', () => {
     )
   })
 
-  test("decisions are notices, and annotations stay within GitHub's limit of ten", () => {
+  test("leadership transfers and snapshots are notices, and annotations stay within GitHub's limit of ten", () => {
     const said = notices(rolled)
     expect(said.join('\n')).toMatch(/^leadership transferred from etcd-\S+ to etcd-\S+ at \S+ UTC$/m)
     expect(said.join('\n')).toMatch(/^snapshot of etcd-\S+: \/var\/backups\/etcd\//m)
@@ -91,7 +91,7 @@ describe('log and summary', () => {
     expect(rolled.summary).toMatch(/\| leader → follower \|/)
   })
 
-  test('every member has a bar in a valid mermaid chart, a write gap, and its phases in the report', async () => {
+  test("the summary shows each member's restart in a valid mermaid chart and its write gap, and the report lists its phases", async () => {
     const diagrams = await Promise.all(diagramsIn(rolled.summary).map(parseDiagram))
     expect(diagrams.map(({ kind }) => kind)).toEqual(['gantt'])
     const { tasks } = diagrams[0]!

@@ -119,7 +119,7 @@ describe('restart and reboot of three members', () => {
     await expectServicesRun()
   })
 
-  test('reboots only hosts that need it, including one that before-member marks', async () => {
+  test('reboots only hosts with /run/reboot-required, even if the before-member hook creates that file', async () => {
     const before = await bootIds()
     expect((await cluster.operate('reboot')).outputs).toMatchObject({ changed: 'false', 'plan-kind': 'none' })
     const patch = onItsHost('case $(hostname) in *-2) touch /run/reboot-required ;; esac')
@@ -160,7 +160,7 @@ describe('restart and reboot of three members', () => {
     await expectNoNotes()
   })
 
-  test('a service that does not come back stops this run and the next, and the marker files expire after a day', async () => {
+  test('another service that stays down after a reboot stops this run and the next, and the saved progress expires after a day', async () => {
     await cluster.onAll('touch /run/reboot-required /run/once')
     for (const host of cluster.hosts)
       await startService(cluster.lab, host, 'frail', 'ExecStartPre=/bin/test -e /run/once', ...AT_BOOT)

@@ -41,7 +41,7 @@ describe('a rolling change that loses the network', () => {
     ['before it is confirmed', CONFIRM],
   ] as const)
     test(
-      `to the second member ${when} fails, and that host confirms or rolls back by itself`,
+      `fails if the second member is cut off ${when}, and that host keeps or rolls back the change by itself`,
       longUnless(command === RESTART),
       async () => {
         const endured = await victims.endure(async () => {
@@ -67,21 +67,25 @@ describe('a rolling change that loses the network', () => {
     ['when it is to be restarted', RESTART],
     ['before it is confirmed', CONFIRM],
   ] as const)
-    test(`briefly to the second member ${when} continues`, longUnless(command === CONFIRM), async () => {
-      const endured = await victims.endure(async () => {
-        const act = async (_started: unknown, its: number): Promise<Fate> => {
-          await lab.command('cut', String(its))
-          void sleep(2500).then(() => lab.command('mend', String(its)))
-          return 'run'
-        }
-        const result = await victims.disturb({ command, turn: 2, act })
-        expect(result.outputs).toMatchObject({ failure: '', healthy: 'true', changed: 'true' })
-      }, 'at once')
-      expect(endured.problems).toEqual([])
-    })
+    test(
+      `continues if the second member is cut off only briefly ${when}`,
+      longUnless(command === CONFIRM),
+      async () => {
+        const endured = await victims.endure(async () => {
+          const act = async (_started: unknown, its: number): Promise<Fate> => {
+            await lab.command('cut', String(its))
+            void sleep(2500).then(() => lab.command('mend', String(its)))
+            return 'run'
+          }
+          const result = await victims.disturb({ command, turn: 2, act })
+          expect(result.outputs).toMatchObject({ failure: '', healthy: 'true', changed: 'true' })
+        }, 'at once')
+        expect(endured.problems).toEqual([])
+      },
+    )
 
   test(
-    'to another member while the second one restarts fails, and the cluster recovers',
+    'fails if another member is cut off while the second one restarts, and the cluster recovers',
     { tags: ['long'] },
     async () => {
       const endured = await victims.endure(async () => {

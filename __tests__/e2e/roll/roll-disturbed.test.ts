@@ -29,7 +29,7 @@ const places = (...hosts: readonly number[]): readonly number[] => hosts.map((ho
 const restartedSince = async (before: readonly number[]): Promise<readonly number[]> =>
   (await cluster.starts()).flatMap((at, place) => (at === before[place] ? [] : [place + 1]))
 
-describe('outside interference with a rolling change', () => {
+describe('a rolling change under outside interference', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, FROM)
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-disturbed-'))
@@ -65,7 +65,7 @@ describe('outside interference with a rolling change', () => {
   })
 
   test(
-    'transfers leadership to an updated member if it was moved by hand to the member whose turn it is',
+    'transfers leadership to an updated member if someone moved it to the member that is about to restart',
     { tags: ['long'] },
     async () => {
       const { leader, first, second } = await roles()
@@ -114,7 +114,7 @@ describe('outside interference with a rolling change', () => {
       fix: 'umount /var/lib/etcd',
     },
   ])(
-    'refuses a run if a member $problem, and the advice works',
+    'is refused if a stopped member $problem, and succeeds after the advised fix',
     { tags: ['long'] },
     async ({ inject, inputs, advice, fix }) => {
       const { second } = await roles()

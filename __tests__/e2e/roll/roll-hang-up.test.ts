@@ -24,7 +24,7 @@ const slowPeer = (address: string): string =>
 
 for (const version of RELEASES)
   test(
-    `etcd ${version} ends early on SIGHUP, counts as stopped cleanly, and loses no write if all hosts then lose power`,
+    `etcd ${version} stopped with SIGHUP counts as a clean exit for systemd, and loses no write if all hosts then lose power`,
     longUnless(version === VERSION),
     async ({ skip }) => {
       skip(missing.includes(version))

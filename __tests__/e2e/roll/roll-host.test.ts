@@ -48,7 +48,7 @@ const traces = (host: number): Promise<string> =>
 const dataBefore = (host: number): Promise<string> => lab.on(host, 'stat -c %i /var/lib/etcd/member/wal')
 
 /** Tests the host scripts on the three members of a real cluster. */
-describe('the SSH driver on real hosts', () => {
+describe('the steps of a rolling change, run over SSH on real hosts', () => {
   shareUntilFailure(async () => {
     members = await threeMembers()
     lab = members.lab
@@ -57,7 +57,7 @@ describe('the SSH driver on real hosts', () => {
   })
 
   // journald cannot always attribute the output of a short-lived process to a start of its service.
-  test('reads the exit reason of a service, however briefly it ran', async () => {
+  test('the exit reason of a service is read from the journal, however briefly it ran', async () => {
     const unit = `[Service]\nType=notify\nExecStart=/bin/sh -c 'echo "$(date +%%N) is not what I want" >&2; exit 3'`
     await lab.on(1, `cat >/etc/systemd/system/lab-short.service <<'U'\n${unit}\nU\nsystemctl daemon-reload`)
     for (let start = 1; start <= 20; start++) {
@@ -70,7 +70,7 @@ describe('the SSH driver on real hosts', () => {
     }
   })
 
-  test('observes the state of every member', async () => {
+  test('the state of every member is read', async () => {
     const view = await world.observe()
     expect(view.members.map((member) => member.name)).toEqual(HOSTS.map(name))
     for (const member of view.members) {
@@ -89,7 +89,7 @@ describe('the SSH driver on real hosts', () => {
     expect(view.clusterVersion).toBe('3.5.0')
   })
 
-  test('gets equal hashes from all members, and transfers leadership', async () => {
+  test('all members return equal hashes, and leadership is transferred', async () => {
     const hashes = await world.hashKv('0', 'one by one')
     expect(hashes.map(({ member }) => member)).toEqual(HOSTS.map(name))
     expect(new Set(hashes.map(({ hash }) => hash)).size).toBe(1)
@@ -178,7 +178,7 @@ describe('the SSH driver on real hosts', () => {
       `${described('stale')} && systemctl daemon-reload && ${described('older')} && touch -d yesterday ${DROP_IN}`,
     ],
     ['a drop-in that was removed', 1, `${described('stale')} && systemctl daemon-reload && rm ${DROP_IN}`],
-  ])('with %s, reloads systemd %i times in a turn', async (_, times, change) => {
+  ])('with %s, changing one member reloads systemd %i times', async (_, times, change) => {
     const reloads = async () =>
       Number(await lab.on(1, `journalctl --sync; journalctl -q _PID=1 -o cat | grep -c '^Reloading\\.'`))
     await lab.on(
@@ -199,7 +199,7 @@ describe('the SSH driver on real hosts', () => {
     }
   })
 
-  test('leaves no rollback unit loaded if someone else reloaded systemd meanwhile', async () => {
+  test('no rollback unit stays loaded if someone else reloaded systemd meanwhile', async () => {
     await stage(1)
     await world.arm(name(1), 60)
     await lab.on(1, 'systemctl daemon-reload')
@@ -207,7 +207,7 @@ describe('the SSH driver on real hosts', () => {
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
   })
 
-  test('rolls back on request, only once when asked twice or when the timer fires at the same time', async () => {
+  test('a host rolls back on request, and only once if it is asked twice or its rollback timer fires at the same time', async () => {
     const [first] = await versions()
     await stage(2)
     await world.arm(name(2), 60)
@@ -234,7 +234,7 @@ describe('the SSH driver on real hosts', () => {
     expect(await lab.on(2, `journalctl -q -t etcd-deploy -o cat | grep -c 'was not confirmed'`)).toBe('2\n')
   })
 
-  test('rolls back without a restart if etcd never ran with the change', async () => {
+  test('a host rolls back without a restart if etcd never ran with the change', async () => {
     await stage(3)
     const { mainPid } = (await world.observe()).members[2]!
     await world.arm(name(3), 60)

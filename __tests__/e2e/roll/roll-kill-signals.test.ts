@@ -20,7 +20,7 @@ const tried = (lock: string): string => `flock -n ${lock} true || echo locked`
 /** On a busy machine the few seconds that a cancel allows may be too short, so the test tries again. */
 const TRIES = 2
 
-describe("a rolling change cancelled during the second member's turn", () => {
+describe('a rolling change cancelled while it updates the second member', () => {
   let lab: Lab
   let victims: Victims
 

@@ -37,7 +37,7 @@ describe.skipIf(missing.length > 0)(`three members on the current etcd minor ver
     await cluster.expectClean()
   })
 
-  test(`are rolled back if ${V37} panics after a manual upgrade to ${V36}, and the plan's advice works`, async () => {
+  test(`stay on ${V36} if ${V37} panics after a manual upgrade, and reach it with the advised --snapshot-count`, async () => {
     for (const host of cluster.hosts) await upgradeManually(cluster.lab, host, V36)
     await cluster.onAll(
       `timeout 60 sh -c 'until journalctl -u etcd | grep -q "updated storage version.*3.6"; do sleep 0.5; done'`,

@@ -41,7 +41,7 @@ const flag = (count: number): Texts => ({ 'etcd-args': `--snapshot-count=${count
 const markerFiles = async (): Promise<readonly string[]> =>
   (await cluster.onAll('ls /var/lib/etcd-deploy/etcd | grep ^turn; true')).filter(Boolean)
 
-describe("a member's turn that a run left unfinished", () => {
+describe('a member whose update an earlier run left unfinished', () => {
   shareUntilFailure(async () => {
     cluster = await clusterAtWork(3, OLD)
     folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-turns-'))
@@ -57,7 +57,7 @@ describe("a member's turn that a run left unfinished", () => {
     await writeFile(join(folder, 'calls'), '')
   })
 
-  test('blocks the other members until after-member succeeds, also with a plan that has no hooks', async () => {
+  test('blocks the other members until its after-member hook succeeds, even if the approved plan was made without hooks', async () => {
     const [first, ...rest] = order
     const failing = { ...flag(50_001), ...hooks({ after: 'false' }) }
     const { state } = reportOf(failed(await cluster.go(OLD, failing))).failed!
@@ -75,7 +75,7 @@ describe("a member's turn that a run left unfinished", () => {
     expect(await markerFiles()).toEqual([])
   })
 
-  test('persists through a kill after before-member and a run without hooks, and another operation finishes it', async () => {
+  test('is remembered through a run without hooks, and gets its hooks from a later defrag', async () => {
     const starts = await cluster.starts()
     const killed = await cluster.go(OLD, { ...flag(50_002), ...hooks({ before: 'kill -KILL $PPID' }) })
     expect(killed.signal).toBe('SIGKILL')
@@ -89,7 +89,7 @@ describe("a member's turn that a run left unfinished", () => {
     expect(await markerFiles()).toEqual([])
   })
 
-  test('is rolled back after a cancel during the soak, and is then repeated', async () => {
+  test('is rolled back if the run was cancelled during the soak period, and is updated again by the next run', async () => {
     const inputs = await cluster.inputs(OLD, { ...flag(50_003), ...hooks(), soak: '60s' })
     const started = await start(inputs, cluster.options)
     await started.sees(`${order[0]}: checking that it stays healthy`)
@@ -101,7 +101,7 @@ describe("a member's turn that a run left unfinished", () => {
     expect(await takeCalls()).toEqual(turnsOf(order))
   })
 
-  test('of the last member of a minor upgrade is soaked by the next run, without hooks', async () => {
+  test('gets its soak period from the next run, without a restart, if it was the last one of a minor upgrade', async () => {
     const last = order[2]!
     const inputs = flag(50_003)
     failed(await cluster.go(NEXT_MINOR, { ...inputs, 'before-member': `[ $ETCD_DEPLOY_MEMBER != ${last} ]` }))
@@ -121,7 +121,7 @@ describe("a member's turn that a run left unfinished", () => {
     expect(await markerFiles()).toEqual([])
   })
 
-  test('of a removed member is finished although its host is no longer listed', async () => {
+  test('gets its after-member hook even if it was removed and its host is no longer listed', async () => {
     passed(await cluster.go(NEXT_MINOR, flag(50_003)))
     const hosts = cluster.addresses.slice(0, 2).join('\n')
     const smaller = { ...flag(50_003), hosts, 'allow-even-members': 'true', 'allow-downtime': 'true' }

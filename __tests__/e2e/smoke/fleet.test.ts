@@ -10,7 +10,7 @@ import { outcome } from '../../report/samples.js'
 import { reportOf } from '../support/findings.js'
 import { shownLog } from '../support/shape.js'
 
-test('clusters lists the waves of a cluster file, and overview fails until each cluster has a report', async () => {
+test('the clusters operation lists the waves of a cluster file, and overview fails until each cluster has a report', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-fleet-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   const [config, reports] = [join(folder, 'clusters.yml'), join(folder, 'reports')]

@@ -53,7 +53,7 @@ describe('a cluster whose members log in with their certificates', () => {
   })
 
   test.each(['plan', 'deploy', 'health', 'endpoints'])(
-    '%s refuses a certificate without a CN',
+    "%s refuses to issue a client certificate without a CN, which would get the members' identity at the gateway",
     async (operation) => {
       const base = operation === 'endpoints' ? await healthAtEndpoints('ops') : { ...inputs, operation }
       const result = await run({ ...base, ...nameless(operation) })
@@ -62,7 +62,7 @@ describe('a cluster whose members log in with their certificates', () => {
     },
   )
 
-  test('health warns if its user may not read the users', async () => {
+  test('health warns that it could not check a client certificate without a CN if its etcd user may not list users', async () => {
     const result = await run({ ...(await healthAtEndpoints('app')), ...nameless('unchecked') })
     passed(result)
     expect(result.warnings.join('\n')).toMatch(/could not check whether.*permission denied/)
@@ -85,7 +85,7 @@ describe('a cluster whose members log in with their certificates', () => {
     expect(await watchedAfter('restarted')).not.toContain('restarted')
   })
 
-  test('the log explains why the canary cannot use the gateway', async () => {
+  test('the log explains why the write probe uses etcdctl instead of the JSON gateway', async () => {
     const { log } = await succeed({ 'etcd-args': '--max-txn-ops=256' })
     expect(log).toMatch(
       /write probe uses etcdctl.*gateway rejects client certificates that have a common name/,
@@ -101,7 +101,7 @@ describe('a cluster whose members log in with their certificates', () => {
     await succeed(renamed)
   })
 
-  test("a certificate without a CN is issued once the members' user is deleted", async () => {
+  test("a client certificate without a CN is issued once the members' etcd user is deleted as advised", async () => {
     const password = randomUUID()
     await succeed({ users: 'admin: { root: true, login: password }', 'user-passwords': `admin=${password}` })
     const asked = { ...nameless('patroni'), 'etcd-user': 'admin', 'etcd-password': password }

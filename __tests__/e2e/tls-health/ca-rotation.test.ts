@@ -62,7 +62,7 @@ shareUntilFailure(async () => {
   }
 })
 
-test('refuses to finish a CA rotation in one step if a host trusts only the new CA', async () => {
+test('a deploy refuses to finish a CA rotation in one step if a host trusts only the new CA', async () => {
   const place = (pem: string): Promise<string> =>
     cluster.lab.on(1, `echo ${Buffer.from(pem).toString('base64')} | base64 -d >${CA_FILE}`)
   await place(young)

@@ -46,7 +46,7 @@ const FAULTY = [
 ] as const
 
 test.each(FAULTY)(
-  'a signer that %s stops a bootstrap before anything is changed',
+  'a ca-sign-command that %s stops a bootstrap before anything is changed',
   async (_, command, says) => {
     const { failure } = await refused(lab, { ...inputs, 'ca-sign-command': command() }, [1])
     expect(failure).toMatch(says)

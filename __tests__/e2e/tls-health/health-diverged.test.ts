@@ -171,7 +171,7 @@ for (const [name, release] of RELEASES) {
   })
 }
 
-test('never reports divergence for a healthy cluster under writes', async () => {
+test('health, plan and deploy report no diverged data for a healthy cluster under writes', async () => {
   const { overSsh, fromRunner, inputs } = await deployed(VERSION)
   const writers = HOSTS.map((host) => lab.hosts[host - 1]!.address)
   const writing = writers.map((address, index) =>

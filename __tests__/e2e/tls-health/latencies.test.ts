@@ -55,7 +55,7 @@ test('max-latency fails the job after health-timeout, and passes once the reads 
   expect(reportOf(recovered).verdict?.findings?.map(({ kind }) => kind)).toContain('recovered')
 })
 
-test('a delay between the members shows in every mode, with authentication enabled', () =>
+test('health reports a network delay between the members with every kind of login, with authentication enabled', () =>
   withPeerDelay(lab, PEER_RTT_MS, async () => {
     const ctl = etcdctl(lab, 1)
     await lab.on(1, `${ctl} user add root:latency-password && ${ctl} auth enable`)

@@ -82,7 +82,7 @@ describe('health over SSH without root', () => {
   test.each([
     ['a login without sudo', 'plain'],
     ['a key that may only forward to one port', 'etcd-health'],
-  ])('%s passes, and the run lists what it could not check', async (_, user) => {
+  ])('passes with %s, and lists what it could not check', async (_, user) => {
     const result = await health(user)
     passed(result)
     expect(result.warnings.filter((text) => !text.includes(VERSION))).toEqual([])
@@ -104,7 +104,7 @@ describe('health over SSH without root', () => {
     expect(reportOf(result).next).toMatch(/expect-cluster-id.*max-snapshot-age/)
   })
 
-  test('requires metrics-urls for a cluster that may be the second on its hosts', async () => {
+  test('requires metrics-urls if service-name suggests a second cluster on the hosts', async () => {
     const second = { 'service-name': 'etcd2' }
     expect(reportOf(failed(await health('etcd-health', second))).next).toMatch(
       /^leave out both .* set metrics-urls/,
@@ -175,7 +175,7 @@ describe('health over SSH without root', () => {
   })
 })
 
-test('warns if sudo records input and output, and the advice keeps secrets out of its log', async () => {
+test("a run warns if sudo records input and output, and the advice keeps secrets out of sudo's log", async () => {
   for (const host of at.hosts) await at.lab.command('sudoer', String(host), 'ops')
   await at.onAll("echo 'Defaults use_pty' >/etc/sudoers.d/a-pty")
   await at.lab.on(2, "echo 'Defaults log_input,log_output,!compress_io' >/etc/sudoers.d/z-io-log")

@@ -5,7 +5,7 @@ import { moveLeaderTo } from '../support/leader.js'
 import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 
-test('health treats a peer link with open streams as up although the metrics disagree, and reports one without', async () => {
+test("health reports a missing peer connection, but not a working one that etcd's metrics show as inactive", async () => {
   const cluster = await clusterAtWork(3, VERSION)
   onTestFinished(cluster.leave)
   const { lab, addresses, name } = cluster

@@ -65,7 +65,7 @@ describe('the peer port', () => {
   })
 
   test(
-    'stays open if an earlier release opened it, and is closed with the flag from the warning',
+    "keeps accepting client certificates if an earlier release allowed them, until the flag from the plan's warning is set",
     { tags: ['long'] },
     async () => {
       const older = await olderAction('ddedb33a')

@@ -91,7 +91,7 @@ describe('users and authentication in a cluster that the action created', () => 
     expect(await revision()).toBe(before)
   })
 
-  test('a plan made without the passwords approves a new password and new permissions', async () => {
+  test('a plan made without the passwords can approve a deploy that changes a password and permissions', async () => {
     await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
     const asked = { ...changed, 'etcd-args': '--max-txn-ops=256' }
     const { 'plan-digest': digest = '' } = await planBlind(asked)
@@ -108,14 +108,14 @@ describe('users and authentication in a cluster that the action created', () => 
     await expectNothingLeft()
   })
 
-  test("the login test detects that the members' CN has become a user, which gateway clients can use", async () => {
+  test("a deploy warns if the members' CN has become an etcd user, whose permissions JSON gateway clients get", async () => {
     await lab.on(1, `${asRoot()} user add etcd --no-password && ${asRoot()} user grant-role etcd root`)
     const { log } = await succeed({ ...wish, 'etcd-args': '--max-txn-ops=256' })
     expect(log).toMatch(/lends it that name[^]*can be bypassed at the JSON gateway/)
     await lab.on(1, `${asRoot()} user delete etcd`)
   })
 
-  test('disables authentication, and disables it again if the login test fails after it was re-enabled', async () => {
+  test('a deploy disables authentication on request, and turns it off again if the login test fails after enabling it', async () => {
     const asked = { ...wish, 'etcd-args': '--max-txn-ops=256' }
     await succeed({ ...asked, authentication: 'false' })
     expect(await isOn()).toBe(false)
@@ -144,7 +144,7 @@ describe('users and authentication in a cluster that the action created', () => 
   })
 })
 
-describe('authentication by password in an adopted plain HTTP cluster', () => {
+describe('enabling password authentication in an adopted plain HTTP cluster', () => {
   const [own, password] = [newPassword(), newPassword()]
   const wish = {
     users: 'app: { login: password, readwrite: /app/ }',
@@ -180,7 +180,7 @@ describe('authentication by password in an adopted plain HTTP cluster', () => {
     expect(findingsOf(refused)).toEqual([finding('no-login-of-action'), finding('certificates-name-nobody')])
   })
 
-  test('is disabled by the host after a killed run, and no password leaves memory', async () => {
+  test('is undone by the host after a killed run, and leaves no password in logs, files or process arguments', async () => {
     const sampler = sampleSecrets(lab, [1])
     onTestFinished(() => sampler.stop())
     const { log } = await killInProof({ 'health-timeout': '15s' })
@@ -200,7 +200,7 @@ describe('authentication by password in an adopted plain HTTP cluster', () => {
     await expectNothingLeft()
   })
 
-  test('is disabled at once by a deploy without credentials, after the run that enabled it was killed', async () => {
+  test('is undone at once by a deploy without credentials, after the run that enabled it was killed', async () => {
     await killInProof({ 'health-timeout': '1h' })
     expect((await cluster.succeed('deploy')).outputs).toMatchObject({ changed: 'true', healthy: 'true' })
     expect(await isOn()).toBe(false)

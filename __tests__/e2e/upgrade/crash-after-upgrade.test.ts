@@ -8,7 +8,7 @@ import { passed, shownLog } from '../support/shape.js'
 const [OLD, NEW] = LATEST
 const CRASHED = 'crashed-since-change'
 
-test('a crash blocks a minor upgrade until the restart operation has run, but a reboot alone does not', async () => {
+test("a member's crash during a minor upgrade blocks the rest until the restart operation has run, and a reboot does not clear that", async () => {
   const cluster = await clusterAtWork(3, OLD)
   onTestFinished(cluster.leave)
   const { lab } = cluster

@@ -239,7 +239,7 @@ describe.skipIf(missing.length > 0)('downgrading a single member', { tags: ['lon
     return cluster.leave
   })
 
-  test('the older binary exits if it is started too early, and the newer one starts again', async () => {
+  test('the older etcd binary exits if it is started while no downgrade is enabled, and the newer one starts again', async () => {
     await killAt(ARM)
     passed(await cluster.go(V36))
     await expectSettledOn(V36)

@@ -133,9 +133,9 @@ describe.for([
   { form: 'own', size: 5, create: ownCluster, tags: ['long'] },
   { form: 'adopted', size: 3, create: adoptedCluster, tags: [] },
   { form: 'adopted', size: 5, create: adoptedCluster, tags: ['long'] },
-])('a staged upgrade of $size members ($form)', ({ size, create, tags }) => {
+])('an upgrade of $size members in batches with stop-after ($form)', ({ size, create, tags }) => {
   test(
-    'is rolled back from each of two stages, and then completes in three',
+    'can be rolled back after one member and after all but one, and then completes in three runs',
     { tags, timeout: TIMEOUT_MS },
     async ({ skip }) => {
       skip(missingIn(await e2eLab(), [OLD, NEW]).length > 0)

@@ -175,7 +175,7 @@ describe('a single member', { tags: ['long'] }, () => {
   const ALONE = [4]
   const alone = { 'allow-downtime': 'true' }
 
-  test('clears the v2 requests that /health of 3.4 left in its log while upgrading to 3.6', async (context) => {
+  test('is upgraded from 3.4 to 3.6 although /health requests on 3.4 left v2 entries in its raft log', async (context) => {
     const newest = newestIn(lab)
     if (newest === VERSION || lab.mirror.archives[BEST_OF_35] === undefined) return context.skip()
     await blankHosts(lab, [4])
