@@ -69,7 +69,8 @@ const printedAt80Columns = async (error: unknown): Promise<string> => {
   return printed.join('\n')
 }
 
-it('finds the advised commands in the source', () => expect(SITES.length).toBeGreaterThan(100))
+it('the scan of the source finds over 100 shell commands that messages advise', () =>
+  expect(SITES.length).toBeGreaterThan(100))
 
 it('no advised command is followed by a character that a shell would add to its last argument', () => {
   expect(SITES.filter(({ textAfter }) => /^[^ ;)"]/.test(textAfter))).toEqual([])
@@ -77,20 +78,25 @@ it('no advised command is followed by a character that a shell would add to its 
 
 const KINDS = [...new Map(SITES.map((site) => [site.syntax.join('VALUE'), site]))]
 
-it.each(KINDS)('passes the original arguments to sh after merging and wrapping: %s', async (_, site) => {
-  const members = ['n1', 'n2']
-  const failures = members.map((member) => {
-    const next = `${'long advice '.repeat(5)}to paste: ${build(site, member, awkwardName)}`
-    return new Failure({ where: member, what: `${member} is down`, next })
-  })
-  const printed = await printedAt80Columns(combineHostFailures(failures, 3))
-  const pasted = [...printed.matchAll(/paste:\s+(.*)/g)].map(([, line]) => wordsOf(line!, site))
+it.each(KINDS)(
+  'an advised command keeps its arguments for sh after errors are merged and wrapped: %s',
+  async (_, site) => {
+    const members = ['n1', 'n2']
+    const failures = members.map((member) => {
+      const next = `${'long advice '.repeat(5)}to paste: ${build(site, member, awkwardName)}`
+      return new Failure({ where: member, what: `${member} is down`, next })
+    })
+    const printed = await printedAt80Columns(combineHostFailures(failures, 3))
+    const pasted = [...printed.matchAll(/paste:\s+(.*)/g)].map(([, line]) => wordsOf(line!, site))
 
-  const expected = members.map((member) =>
-    build(site, member, plainName)
-      .split(' ')
-      .map((word) => word.replace(/VALUE(\d+)/g, (__, index: string) => awkwardName(member, Number(index)))),
-  )
-  // Commands without values are equal, so their errors merge into one.
-  expect(pasted).toEqual(site.syntax.length > 1 ? expected : expected.slice(0, 1))
-})
+    const expected = members.map((member) =>
+      build(site, member, plainName)
+        .split(' ')
+        .map((word) =>
+          word.replace(/VALUE(\d+)/g, (__, index: string) => awkwardName(member, Number(index))),
+        ),
+    )
+    // Commands without values are equal, so their errors merge into one.
+    expect(pasted).toEqual(site.syntax.length > 1 ? expected : expected.slice(0, 1))
+  },
+)

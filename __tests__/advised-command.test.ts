@@ -15,7 +15,7 @@ const unwritable = (member: string): Failure =>
     next: `run ${shell`chown -R ${'etcd'}: ${`/data/${member}`}`}`,
   })
 
-describe('an advised command', () => {
+describe('a shell command that an error message advises', () => {
   it('quotes each value as one argument, and each item of a list', () => {
     expect(shell`chown ${'CORP\\deploy'}: ${['/a b', '/c']} ${''} ${7}`).toBe(
       "chown 'CORP\\deploy': '/a b' /c '' 7",
@@ -26,7 +26,7 @@ describe('an advised command', () => {
     expect(shell`rm ${'/a\nreboot'}`).toBe("rm '/a{U+000A}reboot'")
   })
 
-  it('is found as a whole if it consists of other commands', () => {
+  it('is recognized as one command if it joins several with &&', () => {
     const both = inSequence(shell`mkdir ${'/a'}`, shell`rmdir ${'/a'}`)
     expect(commandsOf(`run ${both} there`)).toEqual(['mkdir /a && rmdir /a'])
   })
@@ -41,14 +41,14 @@ describe('an advised command', () => {
     expect(unwritable('n1').message).toMatch(/run chown -R etcd: \/data\/n1$/)
   })
 
-  it('gets no comma before a further step', () => {
+  it('is followed by a semicolon, not a comma, before the next step', () => {
     expect(retryAfter(`run ${shell`rm ${'/a'}`}`).next).toBe('run rm /a; then run again')
   })
 
   it.each([
     ['', 'etcd'],
     ['etcd', '***'],
-  ])('keeps its paths when errors are merged, with the secret %j', (secret, user) => {
+  ])("keeps each host's path when errors are merged and the secret %j is masked", (secret, user) => {
     const failure = combineHostFailures([unwritable('n1'), unwritable('n2')], 3)
     expect(commandsOf(layOutError(failure, makeRedactor([secret])))).toEqual([
       `chown -R ${user}: /data/n1`,

@@ -9,7 +9,7 @@ const facts = {
   next: 'check the host',
 }
 
-describe('the text of a Failure', () => {
+describe('the text of an error', () => {
   it('is one sentence with all its facts', () => {
     expect(errorSentence(new Failure(facts))).toBe(
       'etcd-1 (root@10.0.0.1:22): could not run etcdctl: the SSH connection is lost; it was not started; check the host.',
@@ -22,7 +22,7 @@ describe('the text of a Failure', () => {
     [new Error('read ECONNRESET'), 'read ECONNRESET'],
     [new Error('It ended.'), 'It ended'],
     ['x', 'unexpected failure: x'],
-  ])('has only what failed and why when it is used as a clause', (error, clause) => {
+  ])('has only what failed and why when it is embedded in another message', (error, clause) => {
     expect(errorClause(error)).toBe(clause)
   })
 })

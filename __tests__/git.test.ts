@@ -43,17 +43,20 @@ const writeSecrets = async (directory: string): Promise<void> => {
     )
 }
 
-it.each(['.', 'out', 'a [b]/#c'])('git ignores keys and snapshots in %s, and no other file', async (path) => {
-  await writeSecrets(join(root, path))
-  mkdirSync(join(root, path, 'test'))
-  const own = [`${SNAPSHOT}.sha256`, 'etcd-clusters.yml', 'mine.db', 'test/client.key']
-  const leftByKilledRun = [`${SNAPSHOT}.part`, `${SNAPSHOT}.age.part`, '.client.key.0a1b']
-  for (const name of [...own, ...leftByKilledRun]) writeFileSync(join(root, path, name), '')
-  expect(wouldAdd()).toEqual(['.gitignore', ...own].map((name) => join(path, name)))
-  expect(warnings).toEqual([])
-})
+it.each(['.', 'out', 'a [b]/#c'])(
+  'git ignores the keys and snapshots that the action writes to the directory %s, and no other file',
+  async (path) => {
+    await writeSecrets(join(root, path))
+    mkdirSync(join(root, path, 'test'))
+    const own = [`${SNAPSHOT}.sha256`, 'etcd-clusters.yml', 'mine.db', 'test/client.key']
+    const leftByKilledRun = [`${SNAPSHOT}.part`, `${SNAPSHOT}.age.part`, '.client.key.0a1b']
+    for (const name of [...own, ...leftByKilledRun]) writeFileSync(join(root, path, name), '')
+    expect(wouldAdd()).toEqual(['.gitignore', ...own].map((name) => join(path, name)))
+    expect(warnings).toEqual([])
+  },
+)
 
-it('extends an existing .gitignore once, and overrides the rules of parent directories', async () => {
+it('writing keys extends an existing .gitignore once, and overrides the rules of parent directories', async () => {
   writeFileSync(join(root, '.gitignore'), '!*.key\n!*.db\n')
   writeFileSync(join(root, 'out/.gitignore'), '*.tmp\r\n*.log')
   writeFileSync(join(root, 'out/a.log'), '')
@@ -64,19 +67,19 @@ it('extends an existing .gitignore once, and overrides the rules of parent direc
   expect(wouldAdd()).toEqual(['.gitignore', 'out/.gitignore'])
 })
 
-it('finds a work tree behind a symbolic link, and one whose .git is a file', async () => {
+it('writing keys detects a git work tree behind a symbolic link, and one whose .git is a file', async () => {
   git('init', '-q', '--separate-git-dir', join(home, 'git-dir'))
   symlinkSync(join(root, 'out'), join(home, 'link'))
   await writeSecrets(join(home, 'link/new'))
   expect(wouldAdd()).toEqual(['out/new/.gitignore'])
 })
 
-it('writes no .gitignore outside a work tree', async () => {
+it('writing keys outside a git work tree creates no .gitignore', async () => {
   await writeSecrets(join(home, 'out'))
   expect(readdirSync(join(home, 'out'))).not.toContain('.gitignore')
 })
 
-it('writes no key if .gitignore is a symbolic link, which git does not read', async () => {
+it('no key is written if .gitignore is a symbolic link, which git does not read', async () => {
   symlinkSync(join(home, 'rules'), join(root, '.gitignore'))
   await expect(writeSecrets(root)).rejects.toThrow(/cannot update .*\.gitignore/)
   expect([join(root, 'client.key'), join(home, 'rules')].filter(existsSync)).toEqual([])
@@ -85,7 +88,7 @@ it('writes no key if .gitignore is a symbolic link, which git does not read', as
 it.each([
   ['untracked', () => git('rm', '-q', '--cached', 'client.key')],
   ['allowed by a rule', () => appendFileSync(join(root, '.gitignore'), '!client.key\n')],
-])('warns about a tracked key until it is %s', async (_, followAdvice) => {
+])('writing a key that git tracks causes a warning until the key is %s', async (_, followAdvice) => {
   writeFileSync(join(root, 'client.key'), 'key')
   git('add', 'client.key')
   await writeSecrets(root)

@@ -15,7 +15,7 @@ const github = {
   RUNNER_TOOL_CACHE: '/runner/tools',
 }
 
-describe('detectPlace', () => {
+describe('detecting the CI environment', () => {
   it('reads the run URL, the actor and the directories on GitHub', () => {
     expect(detectPlace('github', { ...github, SSH_AUTH_SOCK: '/agent' })).toEqual({
       runUrl: 'https://github.com/org/repo/actions/runs/4242',
@@ -85,7 +85,7 @@ describe('detectPlace', () => {
     ['command-line', { JENKINS_URL: 'https://j' }, process.cwd()],
     ['command-line', { CI: '' }, undefined],
     ['command-line', { ETCD_DEPLOY_RESULTS_DIR: '/out' }, '/out'],
-  ] as const)('chooses the results directory on %s with %j: %s', (system, env, resultsDir) => {
+  ] as const)('on %s with the variables %j, writes results to %s', (system, env, resultsDir) => {
     expect(detectPlace(system, { HOME: '/h', ...env }).resultsDir).toBe(resultsDir)
     expect(detectPlace(system, { HOME: '/h', ...env }, '/asked').resultsDir).toBe('/asked')
   })

@@ -18,7 +18,7 @@ const packagesOf = (entry: string): readonly string[] => {
   return [...packages].sort()
 }
 
-it('keeps the post step free of the libraries that only a run needs', () => {
+it('the post step imports only @actions/core and @actions/http-client', () => {
   expect(packagesOf('src/post.ts')).toEqual(['@actions/core', '@actions/http-client'])
   expect(packagesOf('src/index.ts')).toEqual(expect.arrayContaining(['node-ssh', 'yaml']))
 })

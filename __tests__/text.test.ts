@@ -67,7 +67,7 @@ describe('escaping invisible characters', () => {
   })
 })
 
-describe('visibleLine', () => {
+describe('escaping text for a single log line', () => {
   it.each([
     ['', ''],
     ['one\n\n  two\r\nthree\n', 'one / two / three'],

@@ -19,7 +19,9 @@ it.each([
   [`see /${'e\u0301'.repeat(40)} now`, `see\n/${'e\u0301'.repeat(40)}\nnow`],
   ['集群集群集群集群 集群集群集群集群', '集群集群集群集群\n集群集群集群集群'],
   [`${'a'.repeat(29)} ::error::x`, `${'a'.repeat(29)}\n{U+003A}:error::x`],
-])('wraps %j', async (text, expected) => expect(await wrapped(text)).toBe(expected))
+])('terminal output wraps the long line %j at the expected places', async (text, expected) =>
+  expect(await wrapped(text)).toBe(expected),
+)
 
 it.each([
   `  ${shell`etcd-deploy ${LONG.split(' ')}`}`,
@@ -32,7 +34,7 @@ it.each([
   '\nDo this? [y/N] ',
   'a   b  c',
   '',
-])('does not wrap %j', async (text) => expect(await wrapped(text)).toBe(text))
+])('terminal output leaves the line %j unwrapped', async (text) => expect(await wrapped(text)).toBe(text))
 
 it('wrapping keeps every word, and fits the terminal', async () => {
   const wrap = await wrapperFor(TERMINAL, {})
@@ -51,9 +53,11 @@ it.each([
   ['a pipe', { columns: 30 }, {}],
   ['a terminal in CI', TERMINAL, { CI: 'true' }],
   ['a terminal without a width', { isTTY: true, columns: 0 }, {}],
-])('does not wrap for %s', async (_, stream, env) => expect((await wrapperFor(stream, env))(LONG)).toBe(LONG))
+])('output is not wrapped for %s', async (_, stream, env) =>
+  expect((await wrapperFor(stream, env))(LONG)).toBe(LONG),
+)
 
-it('masks secrets before wrapping, and wraps only the stream that is a terminal', async () => {
+it('output is masked before it is wrapped, and only the stream that is a terminal is wrapped', async () => {
   let written = ''
   const stream = (more: object) =>
     ({ ...more, write: (text: string) => (written += text) }) as unknown as NodeJS.WriteStream

@@ -14,7 +14,7 @@ beforeEach(() => {
   return () => rmSync(directory, { recursive: true })
 })
 
-it('a resumed benchmark measures only the unfinished parts, and remembers a missed limit', async () => {
+it('a resumed benchmark measures only the unfinished parts, and reuses the saved results of the others', async () => {
   const first = openCheckpoint(file, CONDITIONS, false)
   await first('within its limit', measuring(false))
   await expect(first('roll', () => Promise.reject(new Error('interrupted')))).rejects.toThrow('interrupted')

@@ -18,7 +18,7 @@ test.each<[readonly number[], number, string]>([
   expect(spread(values, digits)).toBe(shown)
 })
 
-it('ratios compares the values of the same round', () => {
+it('benchmark ratios divide measurements of the same round', () => {
   expect(ratios([10, 30, 5], [20, 10])).toEqual([0.5, 3])
 })
 
@@ -29,7 +29,7 @@ test.each<[readonly number[], ReturnType<typeof verdict>]>([
   [[1, 1, 1, 1, 1], 'inconclusive'],
   [[1.01, 1.2, 1.1, 1.3], 'too few rounds'],
   [[], 'too few rounds'],
-])('the benchmark ratios %j are rated as %s', (found, told) => {
+])('the duration ratios %j between two builds are rated as %s', (found, told) => {
   expect(verdict(found)).toBe(told)
 })
 
@@ -38,7 +38,7 @@ test.each<[readonly number[], boolean]>([
   [[1.01, 1.2, 1.1, 1.3, 1.02], false],
   [[0.5, 0.5, 0.5, 0.5, 0.5], false],
   [[2, 2], false],
-])('the benchmark ratios %j are a regression: %s', (found, expected) => {
+])('whether the duration ratios %j count as a regression is %s', (found, expected) => {
   expect(isRegression(found)).toBe(expected)
 })
 

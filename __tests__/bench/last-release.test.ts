@@ -10,7 +10,7 @@ it.each([
   ['not the tag of the current commit', ['v1.0.0', 'v1.1.0'], 'v1.0.0'],
   ['neither a major version tag nor a release candidate', ['v1.0.0', 'v1', 'v1.1.0-rc.1', ''], 'v1.0.0'],
   ['the built-in fallback commit if there is no earlier tag', ['', 'v0.1.0'], '186cb438'],
-])('the last release is %s', (_, tagOfEachCommit, expected) => {
+])('the release that the benchmark compares with is %s', (_, tagOfEachCommit, expected) => {
   const folder = mkdtempSync(join(tmpdir(), 'last-release-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const git = (...args: string[]) =>

@@ -64,7 +64,7 @@ const tables = tablesOf(result)
 const rowsOf = (text: string): readonly string[] => text.split('\n').slice(2)
 
 describe('the benchmark tables', () => {
-  it('show the ratio to the bare tools, computed per round', () => {
+  it("show the action's duration relative to the bare tools, computed per round", () => {
     expect(rowsOf(tables.floor)).toEqual([
       '| run with nothing to change | 3 | 1.00 (0.90-1.20) | 0.60 (0.50-0.90) | 2.00 (1.00-2.00) |',
     ])
@@ -77,11 +77,11 @@ describe('the benchmark tables', () => {
     ])
   })
 
-  it('derive the number of round trips from the slope over the delay', () => {
+  it('derive the number of round trips from how the duration grows with network delay', () => {
     expect(rowsOf(tables.delay)).toEqual(['| run with nothing to change | 0.70 | 2.70 | 20 |'])
   })
 
-  it("sum the writes during our bundle's rolling upgrades", () => {
+  it("add up the client writes during the current build's rolling upgrades", () => {
     expect(rowsOf(tables.database)).toEqual([
       '| 500 | 21.00 (20.00-22.00) | 15.00 (10.00-20.00) | 1.55 (1.10-2.00) | 3.00 (1.00-5.00) | 200 (100-300) | 21 | 3 | 0 |',
     ])
@@ -93,7 +93,7 @@ describe('the benchmark tables', () => {
     ])
   })
 
-  it('compare with another bundle if one was measured', () => {
+  it('compare with another build of the action if one was measured', () => {
     expect(rowsOf(tables.against)).toEqual([
       '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | too few rounds | 102 / 119 | 45 / 70 |',
       '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | too few rounds | – | 200 / 900 |',
@@ -125,7 +125,7 @@ describe('the performance page', () => {
     expect(page).toContain('| run with nothing to change | 1.0 s | – |\n')
   })
 
-  it('lists the write gaps of our bundle with their conditions', () => {
+  it("lists the current build's gaps between writes, with their conditions", () => {
     const delayed = [0, 50].map((rttMs) => one({ case: 'roll', rttMs, gaps: [200, 230, 210] }))
     expect(withPerformance(page, { ...result, measured: [...result.measured, ...delayed] })).toContain(
       [
@@ -145,7 +145,7 @@ describe('the performance page', () => {
   })
 })
 
-it('counts only our rounds with the large database on the benchmarks page', () => {
+it("the benchmarks page counts only the current build's rounds with the large database", () => {
   const page = textOf('docs/develop/benchmarks.md')
   expect(withBenchmarks(page, { ...result, database: result.database.slice(0, 2) })).toContain(
     'This table comes from 1 round,',

@@ -30,7 +30,7 @@ const UNCHANGED = {
   'count only when a certificate is issued or due': 'certificate-days renew-before',
 }
 
-describe('the operations of the fault campaign', () => {
+describe('the operations of the fault injection campaign', () => {
   const all = Object.values(OPERATIONS)
 
   it('use every operation of the action', () =>
@@ -53,7 +53,7 @@ describe('the operations of the fault campaign', () => {
   })
 })
 
-describe('the operation chains generated from a seed', () => {
+describe('the operation sequences that the fault campaign generates from a seed', () => {
   // A chain has eleven pairs, and it takes many chains to cover the last few pairs.
   const chains = first(Math.ceil(OPERATION_NAMES.length ** 2 / 8))
   const steps = chains.flatMap((chain) => chain.steps)
@@ -73,14 +73,14 @@ describe('the operation chains generated from a seed', () => {
     expect(new Set(pairs).size).toBe(OPERATION_NAMES.length ** 2)
   })
 
-  it('cover every size and fault, use authentication in a third, and change the next job in a third', () => {
+  it('cover every cluster size and fault, and use authentication and a different follow-up job in a third of cases each', () => {
     expect(new Set(chains.map(({ members }) => members))).toEqual(new Set([1, 2, 3, 4, 5]))
     expect(new Set(steps.flatMap(({ fault }) => fault ?? []))).toEqual(new Set(Object.keys(FAULTS)))
     expect(share(chains, ({ hasAuthentication }) => hasAuthentication)).toBeCloseTo(1 / 3, 0.7)
     expect(share(steps, ({ next }) => next !== 'same')).toBeCloseTo(1 / 3, 1)
   })
 
-  it('contain only the selected operations, faults, forms and versions', () => {
+  it('contain only the selected operations, faults, cluster layouts and versions', () => {
     const narrow = first(20, 'a', ['move', 'grow', 'killed', 'own', '3.6'])
     const names = narrow.flatMap(({ form, minor, steps }) => [
       form,
@@ -125,7 +125,7 @@ describe('shrinking a sequence of operations that violates an invariant', () => 
     })
   })
 
-  it('leaves the chain unchanged once the time is up', async () =>
+  it('returns the sequence unchanged once its time limit has passed', async () =>
     expect(await shorten(chain, doesHarm, () => true)).toBe(chain))
 })
 

@@ -23,7 +23,7 @@ it('the watch checker requires each event exactly once', async () => {
   await expect(judgeWatch({ watched: at(1n, 2n, 2n) }, ['k2'], 0)).rejects.toThrow('out of order')
 })
 
-it('a diagnosis may omit the database only if it lists it as not checked', () => {
+it('the campaign accepts a diagnosis without database details only if it lists them as not checked', () => {
   const reports = (diagnosis: object) => reportsUnreadDatabase({ report: { diagnosis } })
   expect(reports({ unchecked: ['what fills the database: etcd-1: the SSH connection is lost'] })).toBe(true)
   expect(reports({ unchecked: ['the metrics of etcd-1'] })).toBe(false)
@@ -43,7 +43,7 @@ describe('the quorum checker', () => {
   )
 })
 
-it('a history has the calls of one cluster, and the unacknowledged writes that were read later', () => {
+it('the history for the linearizability check is split by cluster ID, and keeps unacknowledged writes that were read later', () => {
   const [read, unread] = ['1', '2'].map((value) => ({ isWrite: true, value, begin: 0 }))
   const [old, restored] = [
     { isWrite: false, value: '1', begin: 1, end: 2, clusterId: 'a' },
@@ -66,8 +66,9 @@ describe('the summary of campaign results', () => {
     [0, 300, 0.00994],
     [1, 100, 0.04656],
     [5, 5, 1],
-  ])('bounds the failure rate for %i violations in %i operations', (harms, operations, rate) =>
-    expect(upperBound(harms, operations)).toBeCloseTo(rate, 4),
+  ])(
+    'gives the upper bound of the failure rate for %i violations in %i operations',
+    (harms, operations, rate) => expect(upperBound(harms, operations)).toBeCloseTo(rate, 4),
   )
 
   it('is separate for each product', () => {

@@ -31,14 +31,14 @@ describe('commands in the documentation', () => {
     .filter((path) => !path.startsWith('docs/develop/'))
     .flatMap((path) => commandsIn(textOf(path)).map((command) => [path, command] as const))
 
-  it('are found in the emergency and CLI pages', () => {
+  it('are extracted from the emergency and CLI pages for checking', () => {
     const pages = commands.map(([path]) => path)
     expect(pages).toEqual(
       expect.arrayContaining(['docs/emergency.md', 'docs/emergency.zh-CN.md', 'docs/cli.md']),
     )
   })
 
-  it.each(commands)('are valid in %s: %s', (_path, command) => {
+  it.each(commands)("are accepted by the CLI's parser, in %s: %s", (_path, command) => {
     expect(problemsOf(command)).toEqual([])
   })
 })

@@ -83,13 +83,13 @@ describe('references to the documentation in messages, inputs and workflows', ()
       .flatMap((path) => referencesIn(textOf(path))),
   )
 
-  it('are found in the source and in the example workflows', () => {
+  it('are extracted from the source and the example workflows for checking', () => {
     expect([...current]).toEqual(
       expect.arrayContaining(['docs/members.md#replace-a-member', 'docs/examples/fleet.yml']),
     )
   })
 
-  it('resolve', () => {
+  it('point to pages and headings that exist', () => {
     expect([...current].filter((reference) => !resolves(reference))).toEqual([])
   })
 
@@ -132,7 +132,7 @@ describe('the link checker', () => {
     ['see "Before 3.6" in docs/a.md', 'docs/a.md#before-36'],
     ['docs/a.md, "Lost data", shows how', 'docs/a.md#lost-data'],
     ['# docs/examples/a.yml calls it', 'docs/examples/a.yml'],
-  ])('reads the reference in: %s', (text, reference) => {
+  ])('extracts the referenced page from the text: %s', (text, reference) => {
     expect(referencesIn(text)).toEqual([reference])
   })
 

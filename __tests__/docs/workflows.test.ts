@@ -50,7 +50,7 @@ describe('workflows in the documentation', () => {
     page.blocks.filter(({ language }) => /^ya?ml$/.test(language)).map(({ text }) => [path, text] as const),
   )
 
-  it('are found in both READMEs', () => {
+  it('are extracted from both READMEs for checking', () => {
     const withAction = blocks.filter(([, text]) => text.includes(USES)).map(([path]) => path)
     expect(withAction).toEqual(expect.arrayContaining(['README.md', 'README.zh-CN.md']))
   })

@@ -15,7 +15,7 @@ const problemsOf = (text: string, files: Readonly<Record<string, string>> = {}, 
   return checkClusters(file, { env, readFile, now: new Date() }).map(renderProblem)
 }
 
-describe('checkClusters', () => {
+describe('the offline check of a cluster file', () => {
   it('does not require secrets, host keys or a CA', () =>
     expect(
       problemsOf(`
@@ -86,14 +86,17 @@ clusters:
     [`hosts: 10.0.0.1, ${OWN}, service-name: events`, undefined],
     ['hosts: 10.0.0.1, ssh-jump: bastion', undefined],
     ['hosts: 10.0.0.1 ssh=other-site', undefined],
-  ])('checks a second cluster with %s for a conflict: %s', (second, what) => {
-    const text = `clusters:\n  a: { hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3], service-name: main }\n  b: { ${second} }`
-    const start = `f.yml:3: hosts "10.0.0.1" is also a host of a (line 2), and both have ${what};`
-    expect(problemsOf(text)).toEqual(what ? [expect.stringContaining(start)] : [])
-  })
+  ])(
+    'checks whether a second cluster with %s conflicts with the first (expected conflict: %s)',
+    (second, what) => {
+      const text = `clusters:\n  a: { hosts: [10.0.0.1, 10.0.0.2, 10.0.0.3], service-name: main }\n  b: { ${second} }`
+      const start = `f.yml:3: hosts "10.0.0.1" is also a host of a (line 2), and both have ${what};`
+      expect(problemsOf(text)).toEqual(what ? [expect.stringContaining(start)] : [])
+    },
+  )
 })
 
-it('matrixLists orders waves by number, and splits a wave that exceeds the matrix limit', () => {
+it("the job matrices for a fleet are ordered by wave, and a wave above GitHub's limit of 256 jobs is split", () => {
   const cluster = (name: string, wave: number) => ({ name, wave, line: 1, values: new Map() })
   const many = Array.from({ length: 513 }, (_, n) => cluster(`c${n}`, 9))
   const lists = matrixLists([cluster('last', 10), ...many, cluster('z', 2), cluster('a', 2)])

@@ -143,7 +143,7 @@ describe('the fleet overview', () => {
     expect(rowOf(report('a', listed(...useless)))).toMatchObject({ backup: 'none', state: 'yellow' })
   })
 
-  it('is yellow near the quota', () => {
+  it('reports a database that is near its quota', () => {
     const full = verdict({ endpoints: [endpoint(1, { dbSize: 85, dbSizeQuota: 100 })] })
     expect(rowOf(report('a', { verdict: full })).concerns).toEqual(['its database is near the quota'])
   })
@@ -169,7 +169,7 @@ describe('the fleet overview', () => {
   })
 })
 
-describe('a directory of reports', () => {
+describe('the directory of run reports that the fleet overview reads', () => {
   const folderWith = (files: Readonly<Record<string, string | Buffer>>): string => {
     const folder = mkdtempSync(join(tmpdir(), 'reports-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -221,7 +221,7 @@ describe('a directory of reports', () => {
   })
 
   it.each([null, 7, 'x', [], [null, 1], { endpoints: 3, found: [null], kind: {} }])(
-    'is tolerated with %j in any field of a report',
+    'renders without undefined or NaN if any field of a report is %j',
     (value) => {
       const whole = JSON.parse(report('a', listed(stored(1)))) as object
       for (const key of Object.keys(whole)) {

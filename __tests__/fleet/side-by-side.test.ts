@@ -29,7 +29,7 @@ const launch = async (
   return { lines, ends }
 }
 
-it('the launcher runs clusters in parallel, and prints their logs one after the other', async () => {
+it('a run for several clusters starts them in parallel, and prints their logs one after the other', async () => {
   const { lines, ends } = await launch(
     [
       "say('a1'); mark('a'); after('b', () => say('a2'))",
@@ -42,14 +42,14 @@ it('the launcher runs clusters in parallel, and prints their logs one after the 
   expect(ends[1]).toEqual({ stdout: 'report\n', fault: 'ended with status 3', log: [] })
 })
 
-it('the launcher starts no further run after a failure', async () => {
+it('a run for several clusters starts no further cluster after a failure', async () => {
   const scripts = ["process.kill(process.pid, 'SIGKILL')", "say('b')"]
   const { lines, ends } = await launch(scripts, { limit: 1, stopsAtFailure: true })
   expect(ends).toEqual([{ stdout: '', fault: 'was ended by SIGKILL', log: [] }, undefined])
   expect(lines).toEqual(['== run 0'])
 })
 
-it('the launcher forwards a signal to every run, waits for them, and starts no other', async () => {
+it('a run for several clusters forwards a signal to each child run, waits for them, and starts no other', async () => {
   const waits =
     "process.on('SIGTERM', () => { say('cancelled'); process.exit(1) }); setTimeout(() => {}, 20000);"
   const { lines, ends } = await launch(

@@ -55,7 +55,7 @@ test('a successful rolling change violates no invariant', () => {
   expect(brokenInvariants(well())).toEqual([])
 })
 
-test('one member may stay down until the end if no other is down at the same time', () => {
+test('the invariant checker allows one member to stay down if no other is down at the same time', () => {
   const seen = well()
   expect(
     brokenInvariants({ ...seen, samples: instead(seen.samples, 2, samplesOf(2, [6, 7, 8, 9])) }),

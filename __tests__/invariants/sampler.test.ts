@@ -8,7 +8,7 @@ import { makeCa } from '../pki/openssl.js'
 const STATUS = { header: { cluster_id: '1', member_id: '2', revision: '3' }, version: '3.6.14' }
 const HOUR_MS = 3_600_000
 
-test('the sampler retries a member that is down without waiting for the usual interval', async () => {
+test("the tests' status sampler retries a member that is down without waiting for the usual interval", async () => {
   const { certPem: cert, keyPem: key } = makeCa({ extensions: ['subjectAltName=IP:127.0.0.1'] })
   let asked = 0
   const server = createServer({ cert, key, keepAliveTimeout: 0 }, (request, response) => {

@@ -6,7 +6,7 @@ import { PARSERS } from './registry.js'
 /** slow/fuzz.test.ts runs more cases. */
 const CASES = 5_000
 
-it('each parser has a unique name and samples', () => {
+it('each parser registered for fuzzing has a unique name and samples', () => {
   expect(new Set(PARSERS.map(({ name }) => name)).size).toBe(PARSERS.length)
   expect(PARSERS.filter(({ samples }) => samples.length === 0 || samples.includes(''))).toEqual([])
 })

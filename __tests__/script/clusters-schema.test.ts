@@ -23,7 +23,7 @@ describe('the schema of etcd-clusters.yml', () => {
     ...['sok: 1s', 'ca-key: a', 'confirm: a', 'wave: 0', 'soak: ~', 'hosts: { a: b }'].map(
       (line) => [false, `clusters: { a: { ${line} } }`] as const,
     ),
-  ])('agrees with the parser that validity is %s for %j', (isValid, text) => {
+  ])('and the parser both give valid=%s for the file %j', (isValid, text) => {
     expect([validate(parse(text)), parseClustersFile('f', text).problems.length === 0]).toEqual([
       isValid,
       isValid,

@@ -39,7 +39,7 @@ describe('on a machine where hosts cannot boot', () => {
     },
   )
 
-  it("the lab reports sudo's refusal to an ordinary user", () => {
+  it('lab/lab reports that sudo refused an ordinary user', () => {
     // Another user may be unable to read the checkout.
     for (const path of ['lab/lab', 'lab/lib'])
       cpSync(pathOf(path), join(directory, path), { recursive: true })

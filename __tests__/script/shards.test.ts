@@ -5,7 +5,7 @@ import { folderOf, MERMAID_SHARDS, ROWS, SHARDS, shardsFor } from '../../script/
 import { projectFiles, textOf } from '../docs/pages.js'
 import { pathOf } from '../workflows/workflow.js'
 
-describe('the test shards', () => {
+describe('the test shards that CI selects for a change', () => {
   it('cover all end-to-end directories that no other command runs', () => {
     const others = ['smoke', 'kill-points', 'support']
     const entries = readdirSync(pathOf('__tests__/e2e')).filter((name) => !others.includes(name))
@@ -26,7 +26,7 @@ describe('the test shards', () => {
     expect(new Set(directories)).toEqual(new Set(MERMAID_SHARDS.map(folderOf)))
   })
 
-  it('test every source file on hosts', () => {
+  it('include an end-to-end shard for every source file', () => {
     const sources = projectFiles().filter((file) => /^src\/.*\.(ts|sh)$/.test(file))
     expect(sources.length).toBeGreaterThan(300)
     expect(sources.filter((file) => shardsFor([file]).every((shard) => shard === 'slow'))).toEqual([])
@@ -65,7 +65,7 @@ describe('the test shards', () => {
     [['__tests__/e2e/support/lab.ts'], SHARDS],
     [['lab/lib/host.sh'], SHARDS],
     [['package-lock.json'], SHARDS],
-  ])('selected for changes to %j are %j', (paths, shards) => {
+  ])('for the changed files %j are %j', (paths, shards) => {
     expect(shardsFor(paths)).toEqual(shards)
   })
 })

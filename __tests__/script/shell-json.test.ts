@@ -6,8 +6,8 @@ import { SHELLS } from '../host/local-session.js'
 
 const scripts: Readonly<Record<string, string>> = sh
 
-describe('src/host/sh.json', () => {
-  test.each(SHELLS)('has no syntax errors for $name', ({ argv: [shell = '', ...flags] }) => {
+describe('the bundled host scripts in src/host/sh.json', () => {
+  test.each(SHELLS)('have no syntax errors for $name', ({ argv: [shell = '', ...flags] }) => {
     const wrong = Object.entries(scripts).flatMap(([name, input]) => {
       const { status, stderr } = spawnSync(shell, [...flags, '-n'], { input, encoding: 'utf8' })
       return status === 0 && stderr === '' ? [] : [`${name}: ${stderr}`]
@@ -15,17 +15,17 @@ describe('src/host/sh.json', () => {
     expect(wrong).toEqual([])
   })
 
-  it('includes every library script, and only those', () => {
+  it('include every library script, and only those', () => {
     const texts = [...scriptPaths(), ...partPaths()].map(readShell)
     const included = texts.flatMap((text) => [...text.matchAll(/^\s*\. (\S+)$/gm)].map(([, path]) => path))
     expect([...new Set([...included, 'lib/head.sh'])].sort()).toEqual(partPaths().toSorted())
   })
 
-  it('has only self-contained scripts', () => {
+  it('are all self-contained', () => {
     expect(Object.keys(scripts).filter((name) => /^\s*\. /m.test(scripts[name] ?? ''))).toEqual([])
   })
 
-  it('identifies etcd-deploy in the header of each script that stays on a host', () => {
+  it('identify etcd-deploy in the header of each script that stays on a host', () => {
     const titled = Object.keys(scripts).filter((name) => scripts[name]?.includes('\n# '))
     expect(titled).toEqual(['revert', 'switch-timer'])
     expect(sh['switch-timer']).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy /)
@@ -33,7 +33,7 @@ describe('src/host/sh.json', () => {
   })
 })
 
-describe('shellScript', () => {
+describe('a bundled host script', () => {
   const FILES: Readonly<Record<string, string>> = {
     'lib/head.sh': '# Of all.\nset -u\n',
     'lib/one.sh': '# One.\n\none() { :; }\n',

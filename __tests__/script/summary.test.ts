@@ -54,7 +54,7 @@ describe('the summary of script/test', () => {
       expect(summaryOf([part(true, { skipped: 1 })], true).ok).toBe(true)
     })
 
-    it('still limits the skips of other parts', () => {
+    it('still fails if another part skips too many tests', () => {
       expect(summaryOf([explained, part(true, { skipped: 21 })]).ok).toBe(false)
     })
   })

@@ -5,7 +5,7 @@ import { playMemberChanges } from './play.js'
 // slow/simulations.test.ts runs more scenarios.
 it('simulated membership changes hold the invariants in 150 random scenarios', () => playMemberChanges(150))
 
-it('does not retry a removal whose answer was lost if another member went down after the health gate', async () => {
+it('a simulated member removal whose reply was lost is not retried if another member went down after the health check', async () => {
   const voters = (...those: readonly number[]) => [0, 1, 2, 3, 4, 5, 6].map((at) => those.includes(at))
   const scenario = {
     from: voters(0, 1, 2, 3, 6),

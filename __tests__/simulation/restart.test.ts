@@ -22,13 +22,15 @@ const simulateRestart = (scenario: Scenario, act: 'restart' | 'reboot', rules = 
   return simulateDefragment(scenario, engine, ({ stops }) => stops > 0)
 }
 
-it.each(['restart', 'reboot'] as const)('%s holds the invariants in 100 random scenarios', (act) =>
-  play(scenarios, (scenario) => simulateRestart(scenario, act), ['done', 'stopped', 'died'], {
-    numRuns: 100,
-  }),
+it.each(['restart', 'reboot'] as const)(
+  'a simulated %s holds the invariants in 100 random scenarios',
+  (act) =>
+    play(scenarios, (scenario) => simulateRestart(scenario, act), ['done', 'stopped', 'died'], {
+      numRuns: 100,
+    }),
 )
 
-it('the simulation catches restarts without health gates', async () => {
+it('the simulation catches restarts without health checks between members', async () => {
   const rules = { ...RESTART_RULES, judgeMember: () => PASSED, judgeCluster: () => PASSED }
   const holdsLaw2 = async (scenario: Scenario) =>
     !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) =>

@@ -6,12 +6,13 @@ import { QUIET } from './scenario.js'
 import { simulate } from './simulate.js'
 
 // slow/simulations.test.ts plays more scenarios, and slow/turns.test.ts the other faults.
-it('staged rollouts hold the invariants in 100 random scenarios', () => playStagedRolls(100))
+it('simulated rollouts with stop-after hold the invariants in 100 random scenarios', () =>
+  playStagedRolls(100))
 
-it('each stage finishes its turns after a hook or another call fails at any point', () =>
+it('a simulated upgrade with stop-after finishes each member it began, after a hook or another call fails at any point', () =>
   playEveryPoint({ operation: 'staged upgrade', kind: 'lost-before', hooks: [true, true] }))
 
-it('restarts one member in each of three stages', async () => {
+it('a simulated upgrade with stop-after: 1, then all-but-one, then no limit restarts the three members one by one', async () => {
   const { story, violations } = await simulate({
     ...threeMembers('3.6.14', [QUIET]),
     stages: [1, 'all-but-one'],
@@ -24,7 +25,7 @@ it('restarts one member in each of three stages', async () => {
   ])
 })
 
-it('the simulation catches an engine that restarts members beyond the limit', async () => {
+it('the simulation catches an engine that restarts more members than stop-after allows', async () => {
   const { violations } = await simulate(
     { ...threeMembers('3.6.14', [QUIET]), stages: [1] },
     (task, ...rest) =>

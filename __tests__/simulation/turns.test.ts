@@ -9,7 +9,10 @@ it.each<Sweep>([
   { operation: 'patch upgrade', kind: 'lost-before', hooks: [true, true] },
   { operation: 'minor upgrade', kind: 'die-after', hooks: [false, false] },
   { operation: 'defragmentation', kind: 'cancel', hooks: [true, true] },
-])('the next run finishes the turn of a $operation after the fault $kind at any call', playEveryPoint)
+])(
+  'the next run finishes the interrupted member of a simulated $operation after the fault $kind at any call',
+  playEveryPoint,
+)
 
 it.each<[string, Engine]>([
   [

@@ -129,7 +129,7 @@ describe('TLS settings that are unused on a plain HTTP cluster', () => {
       '--cert-file',
     ],
     ['client certificate authentication', { 'client-cert-auth': 'true' }, '--client-cert-auth'],
-  ])('block enabling TLS: %s', (_, more, flag) =>
+  ])('block enabling TLS if the members have %s', (_, more, flag) =>
     expect(findingsOf(planOf({ tls: 'both' }, { more }))).toMatchObject(
       w.names.map(() => ({ kind: 'tls-with-unused-setting', next: expect.stringContaining(flag) as string })),
     ),
@@ -140,10 +140,13 @@ describe('TLS settings that are unused on a plain HTTP cluster', () => {
     ['unix://peer:0', false],
     ['unixs://peer:0', true],
     ['http://10.0.0.1:2380,unixs://peer:0', true],
-  ])('isolate a member with peer listeners %s once its certificate expires: %s', (urls, isCut) => {
-    const { hosts } = situation({}, { more: { ...UNUSED_PAIR, 'listen-peer-urls': urls } })[1]
-    expect(isCutOff(hosts[0]!, hosts, new Date('2200-01-01'))).toBe(isCut)
-  })
+  ])(
+    'decide with the peer listeners %s whether an expired certificate isolates a member (expected: %s)',
+    (urls, isCut) => {
+      const { hosts } = situation({}, { more: { ...UNUSED_PAIR, 'listen-peer-urls': urls } })[1]
+      expect(isCutOff(hosts[0]!, hosts, new Date('2200-01-01'))).toBe(isCut)
+    },
+  )
 
   test.each([
     [{}, false],
@@ -180,23 +183,26 @@ describe.each(['flags', 'variables', 'config file'] as const)(
       ['port', ':2380', ':2480', {}],
       ['port', ':2380', ':2480', { ownLayout: true, tls: 'only' }],
       ['address', '10.0.0.', '10.9.0.', { ownLayout: true, tls: 'only' }],
-    ] as const)('must move to layout: own before changing their %s (%s, %s, %j)', (_, from, to, inputs) => {
-      // No etcd matches the inputs, so discovery finds no layout.
-      const hosts = situation({}, { form })[1].hosts.map(({ adopted, ...host }) => host)
-      const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
-      const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
-      const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
-      const findings = findingsOf(makePlan(desired, w.world(hosts), options))
-      expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
-      // layout: own needs TLS. If the config file was not read, TLS is not known to be off.
-      const isAdvised = 'tls' in inputs || form === 'config file'
-      expect(findings[0]?.advice).toEqual(isAdvised ? OWN_LAYOUT_FIRST : undefined)
-    })
+    ] as const)(
+      'are refused a new %s (from %s to %s, inputs %j) while they keep their original layout',
+      (_, from, to, inputs) => {
+        // No etcd matches the inputs, so discovery finds no layout.
+        const hosts = situation({}, { form })[1].hosts.map(({ adopted, ...host }) => host)
+        const members = JSON.parse(JSON.stringify(w.members).replaceAll(from, to)) as Member[]
+        const named = members.map((one, at) => ({ ...one, name: w.names[at]! }))
+        const desired = { ...w.desired, members: named, leftOut: KEPT_INPUTS, ...inputs }
+        const findings = findingsOf(makePlan(desired, w.world(hosts), options))
+        expect(findings.map(({ kind }) => kind)).toEqual(w.names.map(() => 'adopted-at-other-urls'))
+        // layout: own needs TLS. If the config file was not read, TLS is not known to be off.
+        const isAdvised = 'tls' in inputs || form === 'config file'
+        expect(findings[0]?.advice).toEqual(isAdvised ? OWN_LAYOUT_FIRST : undefined)
+      },
+    )
   },
 )
 
 test.each([{}, { clients: 'https', peers: 'https' }] as const)(
-  'an adopted cluster must move to layout: own before it changes peer=: %j',
+  'an adopted cluster is refused layout: own and a new peer= address in one run (URL schemes: %j)',
   (made) => {
     const members = w.members.map((one) => ({
       ...one,
@@ -225,7 +231,7 @@ describe('adopted members that cannot move to layout: own', () => {
   test.each([
     ['no CA for clients', { tls: 'only' }, { clients: 'https', more: { 'trusted-ca-file': '' } }],
     ['auto-tls for peers', {}, PEER_AUTO_TLS],
-  ] as const)('are refused as layout-without-ca with %s', (_, inputs, made) =>
+  ] as const)('are refused for lack of a CA if they have %s', (_, inputs, made) =>
     expect(kindsIn(planOf({ ...inputs, ownLayout: true }, made))).toEqual(['layout-without-ca']),
   )
 
@@ -301,18 +307,21 @@ describe('a member that joins an adopted cluster', () => {
   test.each([
     [{}, true],
     [{ more: UNUSED_PAIR }, false],
-  ])('with peer TLS in its unit, while plain HTTP members have %j, is refused: %s', (made, isRefused) => {
-    const [asked, observed] = situation({}, made)
-    const [{ members }, { hosts }] = situation({}, PEER_AUTO_TLS)
-    const mixed = { ...observed, hosts: observed.hosts.with(2, hosts[2]!) }
-    const { findings } = planSetup(asked, mixed, { ...joiner, member: members[2]! })!
-    expect(findings.some(({ problem }) => problem.includes('it uses TLS for peers'))).toBe(isRefused)
-  })
+  ])(
+    'with peer TLS in its unit is checked against plain HTTP members with %j (refused: %s)',
+    (made, isRefused) => {
+      const [asked, observed] = situation({}, made)
+      const [{ members }, { hosts }] = situation({}, PEER_AUTO_TLS)
+      const mixed = { ...observed, hosts: observed.hosts.with(2, hosts[2]!) }
+      const { findings } = planSetup(asked, mixed, { ...joiner, member: members[2]! })!
+      expect(findings.some(({ problem }) => problem.includes('it uses TLS for peers'))).toBe(isRefused)
+    },
+  )
 
   test.each([
     ['ADDRESS', true],
     ['0.0.0.0', false],
-  ])('behind NAT, while the other members listen on %s, is refused: %s', (at, isRefused) => {
+  ])('behind NAT is checked against members that listen on %s (refused: %s)', (at, isRefused) => {
     const more = { 'listen-client-urls': `http://${at}:2379`, 'listen-peer-urls': `http://${at}:2380` }
     const [asked, observed] = situation({}, { more })
     const grown = { ...asked, members: [...asked.members, joiner.member] }

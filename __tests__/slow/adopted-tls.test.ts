@@ -140,7 +140,7 @@ test.each<[string, Partial<Desired>, Made]>([
   ],
   ['tls-with-http-port', { tls: 'both' }, { more: { 'listen-client-http-urls': 'http://ADDRESS:2382' } }],
   ['tls-with-ca-dir', { tls: 'both', givenLayout: { caDir: '/etc/pki' } }, {}],
-])('refuses to enable TLS before any change: %s', (kind, inputs, made) => {
+])('a plan to enable TLS on an adopted cluster is refused with the error kind %s', (kind, inputs, made) => {
   expect(new Set(findingsOf(planOf(inputs, made)).map((finding) => finding.kind))).toEqual(new Set([kind]))
 })
 
@@ -238,12 +238,12 @@ describe('a member that joins an adopted cluster', () => {
   const guarded = () =>
     situation({}, { unit: 'AssertPathExists=/var/lib/etcd/member/wal\nAssertPathIsMountPoint=/var/lib' })
 
-  test('gets no WAL assertion in its unit on a blank host', () => {
+  test('gets no AssertPathExists for the WAL in its unit on a blank host', () => {
     const unit = onBlankHost(guarded())?.setup?.copy?.files.at(-1)?.content
     expect(unit?.match(/^Assert.*/gm)).toEqual(['AssertPathIsMountPoint=/var/lib'])
   })
 
-  test('starts once without the WAL assertion if it already has a unit', () => {
+  test('starts once without AssertPathExists for the WAL if it already has a unit', () => {
     const [asked, observed] = guarded()
     const { dropIn } = planSetup(asked, observed, { ...joiner, member: asked.members[1]! })!.setup!
       .firstStart!
@@ -254,14 +254,17 @@ describe('a member that joins an adopted cluster', () => {
     [true, ['root'], true],
     [true, ['root', 'etcd'], false],
     [false, ['root'], false],
-  ])('with authentication %s and the users %j is refused: %s', (isOn, names, isRefused) => {
-    const users = { isOn, names, users: [], roles: [], withOtherPair: [] }
-    const { findings } = onBlankHost(situation({}, { clients: 'https', peers: 'https' }), { users })!
-    expect(findings.some(({ kind }) => kind === 'new-name-without-root')).toBe(isRefused)
-  })
+  ])(
+    'needs an etcd user for its CN if authentication is on (on: %s, users: %j, refused: %s)',
+    (isOn, names, isRefused) => {
+      const users = { isOn, names, users: [], roles: [], withOtherPair: [] }
+      const { findings } = onBlankHost(situation({}, { clients: 'https', peers: 'https' }), { users })!
+      expect(findings.some(({ kind }) => kind === 'new-name-without-root')).toBe(isRefused)
+    },
+  )
 })
 
-test("refuses authentication if the gateway would give plain HTTP clients the members' identity", () => {
+test("a plan refuses to enable authentication if the gateway would give plain HTTP clients the members' identity", () => {
   const more = {
     'listen-client-urls': 'http://ADDRESS:2379,https://ADDRESS:2379',
     'client-cert-auth': 'true',

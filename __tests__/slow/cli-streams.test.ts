@@ -22,20 +22,20 @@ const statusWithDefaultKey = async (args: readonly string[], variables = {}, ope
   return { ...streams, usedKey: server.attempts.includes('signature') }
 }
 
-it('uses the default key for --hosts, and reports that on standard error', async () => {
+it('the CLI uses the default SSH key for --hosts, and reports that on standard error', async () => {
   const { stdout, stderr, usedKey } = await statusWithDefaultKey([])
   expect(usedKey, stderr).toBe(true)
   expect(stderr).toContain('Using SSH keys from ~/.ssh/id_ed25519.\nHost keys are checked against')
   expect(stdout).not.toMatch(/keys|so far/)
 })
 
-it('does not use the default key in CI, or instead of an empty flag', async () => {
+it('the CLI does not use the default SSH key in CI, or instead of an empty flag', async () => {
   expect((await statusWithDefaultKey([], { CI: 'true' })).usedKey).toBe(false)
   expect((await statusWithDefaultKey(['--ssh-private-key='])).usedKey).toBe(false)
 })
 
 it.each(['status', 'health', 'diagnose', 'plan', 'backup', 'snapshots', 'defrag', 'restart', 'plan-destroy'])(
-  '%s exits with 2 if the host needs a key and none is set',
+  'etcd-deploy %s exits with 2 if the host needs an SSH key and none is set',
   async (operation) => {
     const { exitCode, stderr } = await statusWithDefaultKey([], { CI: 'true' }, operation)
     expect(exitCode, stderr).toBe(2)
@@ -43,14 +43,14 @@ it.each(['status', 'health', 'diagnose', 'plan', 'backup', 'snapshots', 'defrag'
   },
 )
 
-it('prints every output with --json', async () => {
+it('the CLI prints every output with --json', async () => {
   const { stdout } = await statusWithDefaultKey(['--json'])
   const { outputs } = JSON.parse(stdout) as { outputs: Record<string, string> }
   expect(Object.keys(outputs).sort()).toEqual([...OUTPUT_NAMES].sort())
   expect(outputs['healthy']).toBe('false')
 })
 
-it('prompts at the terminal even if both output streams are piped', async () => {
+it('the CLI prompts at the terminal even if both output streams are piped', async () => {
   const program = `const { askYesOrNo, promptOfProcess } = require('./src/terminal/question.ts')
     askYesOrNo(promptOfProcess(), 'Go on?').then((answer) => console.log('answer', answer))`
   const line = `${quote(process.execPath)} --import tsx -e ${quote(program)} 2>&1 | cat`

@@ -116,7 +116,7 @@ describe('--peer-cert-allowed-cn of a new cluster', () => {
     [{ name: 'etcd', flags: { [ALLOWED_CN]: '' } }, ''],
     [{ name: 'etcd', flags: { [ALLOWED_CN]: 'etcd,more' } }, 'etcd,more'],
     [{ name: 'etcd', flags: { [ALLOWED_HOSTNAME]: 'localhost' } }, ''],
-  ])('with the inputs %j is %j', (asks, allowed) => {
+  ])('is set from the inputs %j to %j', (asks, allowed) => {
     expect(allowedIn(unitOf(asks))).toBe(allowed)
     expect(unitOf(asks).unit.includes(ALLOWED_CN)).toBe(allowed !== '')
     expect(peerNameFindings(fillUnsetInputs(asking(asks), w.freshWorld), w.freshWorld)).toEqual([])
@@ -253,16 +253,19 @@ describe('the peer CN checks of a deploy', () => {
   const refusal = async (asks: Asks): Promise<readonly Finding[]> =>
     blockedOf(planOn(await before(asks), asks).plan).findings
 
-  it.each(CASES)('refuse with %s in case %#, and any advised flag then works', async (kind, asks) => {
-    const findings = await refusal(asks)
-    expect(findings.map((one) => one.kind)).toEqual([kind])
-    const advised = findings[0]!.advice?.set?.['etcd-args']?.split('=')[1]
-    if (advised === undefined) return
-    const { turns, end } = await runOn(await before(asks), { ...asks, flags: { [ALLOWED_CN]: advised } })
-    expect([turns.every(isWhole), nameOf(end[0]!)]).toEqual([true, asks.name ?? 'etcd'])
-  })
+  it.each(CASES)(
+    'refuse a plan with the error kind %s in case %#, and any advised flag then works',
+    async (kind, asks) => {
+      const findings = await refusal(asks)
+      expect(findings.map((one) => one.kind)).toEqual([kind])
+      const advised = findings[0]!.advice?.set?.['etcd-args']?.split('=')[1]
+      if (advised === undefined) return
+      const { turns, end } = await runOn(await before(asks), { ...asks, flags: { [ALLOWED_CN]: advised } })
+      expect([turns.every(isWhole), nameOf(end[0]!)]).toEqual([true, asks.name ?? 'etcd'])
+    },
+  )
 
-  it('have the expected messages', async () =>
+  it('word their errors as in the saved snapshot', async () =>
     expectWording('common-name', (await Promise.all(CASES.map(([, asks]) => refusal(asks)))).flat()))
 
   it('refuse changes with which adopted members would reject each other', async () => {

@@ -5,7 +5,7 @@ import { loadRecording, plansPath, recordingNames } from '../corpus/recording.js
 import { recordedSessions } from '../corpus/sessions.js'
 
 it.each(recordingNames())(
-  'the recording %s has the same members for every request, and matches its saved plans',
+  'replaying the recorded hosts %s finds the same members for every request, and gives the saved plans',
   { timeout: 600_000 },
   async (name) => {
     const recording = loadRecording(name)
@@ -28,7 +28,7 @@ it.each(recordingNames())(
   },
 )
 
-it('the corpus has at least 1,000 plans', () => {
+it('the recorded hosts have at least 1,000 saved plans', () => {
   const lines = recordingNames().flatMap((name) => readFileSync(plansPath(name), 'utf8').trim().split('\n'))
   expect(lines.length).toBeGreaterThanOrEqual(1000)
 })

@@ -106,7 +106,7 @@ const shuffled = (observed: Observed): fc.Arbitrary<Observed> => {
 }
 
 describe('deterministic plans: the plan and its digest do not depend on the order of replies', () => {
-  it.each(WORLDS)('%s', (_, world) => {
+  it.each(WORLDS)('for %s', (_, world) => {
     const decided = (observed: Observed) => {
       const { plan, target: desired } = planRun(w.desired, observed, { now: w.now })
       return { plan, digest: digestFor(plan, desired) }

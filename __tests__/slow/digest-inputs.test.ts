@@ -206,14 +206,14 @@ const checkInput = (input: InputName, scenario: string, others: Texts = {}): boo
 
 const COVERED = Object.keys(VALUES) as InputName[]
 
-it('the digest covers every input, except those listed in docs/plan-digest.md', () =>
+it('the plan digest covers every input, except those listed in docs/plan-digest.md', () =>
   expect([...COVERED, ...TESTED_ELSEWHERE, ...EXCLUDED].sort()).toEqual(INPUT_NAMES.toSorted()))
 
-it.each(COVERED)('the digest changes if %s changes what a run writes', (input) =>
+it.each(COVERED)('the plan digest changes if the input %s changes what a run writes', (input) =>
   expect(Object.keys(SCENARIOS).filter((scenario) => checkInput(input, scenario))).not.toEqual([]),
 )
 
-it('the digest changes with the writes for random combinations of inputs', () => {
+it('the plan digest changes whenever a random combination of inputs changes what a run writes', () => {
   const anyInput = fc.constantFrom(...COVERED)
   const anySetting = anyInput.chain((input) =>
     fc.tuple(fc.constant(input), fc.constantFrom(...VALUES[input]!)),
@@ -230,7 +230,7 @@ it('the digest changes with the writes for random combinations of inputs', () =>
 })
 
 it.each(['a new cluster', 'a renewal', 'a CA rotation with an upgrade', 'a new member', 'a switch to TLS'])(
-  'the digest of %s is the same for a plan with other credentials and checks',
+  'the plan digest of %s does not depend on credentials, timeouts or hooks',
   (scenario) => {
     const { digest, origin } = outcomeOf(scenario, {})
     const planning = {

@@ -16,7 +16,7 @@ const wayOn = (asked: Desired, world: Observed, left = 4): readonly string[] => 
  */
 const BY_HAND = 'removed, not cleared, new folder'
 
-it('unfinished work first and actionable advice: after any interruption, any request gets a plan or advice that leads to one', async () => {
+it('unfinished work first and actionable advice: after any interrupted change, every new request gets a plan, or advice that leads to one', async () => {
   const lines = Object.entries(POINTS).flatMap(([point, world]) =>
     Object.entries(WISHES).map(([wish, asked]) => {
       const way = wayOn(asked, world)

@@ -128,7 +128,9 @@ const SCENARIOS: readonly (readonly [modules: readonly string[], Scenario])[] = 
   ],
 ]
 
-it.each(SCENARIOS)('dist/index.js can use %j', (_, scenario) => withFolder(scenario))
+it.each(SCENARIOS)('dist/index.js can load and use the lazily loaded packages %j', (_, scenario) =>
+  withFolder(scenario),
+)
 
 const stderrOf = (bundle: string): string =>
   spawnSync(process.execPath, [bundle, 'health'], { env: {}, encoding: 'utf8' }).stderr
@@ -149,7 +151,7 @@ it('index.js refuses to load files from another build', () =>
     expect(stderrOf(bundle)).toContain('Error: etcd-deploy was updated during this run')
   }))
 
-it('every lazily loaded package has a scenario', () => {
+it('every lazily loaded package has a test that loads it from the bundle', () => {
   const loaded = readdirSync(pathOf('src'), { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.ts'))
     .flatMap((file) => [...textOf(`src/${file}`).matchAll(/\b(?:import|require)\(([^)]+)\)/g)])

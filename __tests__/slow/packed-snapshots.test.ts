@@ -80,7 +80,7 @@ it.each<[string, () => Uint8Array | Promise<Uint8Array>, string]>([
   expect(again.digest('hex')).toBe(sha256)
 })
 
-it('reads the database in a copy of a data directory', async () => {
+it('a tar archive of a data directory is read as a snapshot, using its database file', async () => {
   const [raft, files] = ['0000000000000001-0000000000000003', { 'member/snap/db': DATABASE }]
   const others = {
     [`member/snap/${raft}.snap`]: 'a',
@@ -151,7 +151,7 @@ it.each<[string, () => Uint8Array, string]>([
   await expect(open(make())).rejects.toThrow(new RegExp(`${why}.*unpack it first`))
 })
 
-it('stops decompressing after the header if the content is not a snapshot', async () => {
+it('decompressing a snapshot stops after the header if the content is not a snapshot', async () => {
   const frame = zstd(Buffer.alloc(1 << 24))
   // These are 64 GiB of zeros.
   const { facts } = await open(Buffer.concat(Array.from({ length: 4096 }, () => frame)))

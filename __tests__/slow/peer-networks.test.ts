@@ -79,7 +79,7 @@ describe('listen= and peer= in hosts', () => {
     [lines('10.0.0.N peer=10.9.0.1'), 'more than one member'],
     [lines('10.0.0.1 peer=10.0.0.2', '10.0.0.N'), 'more than one member'],
     [lines('10.0.0.1 peer=127.0.0.1', '10.0.0.N'), 'loopback'],
-  ])('%j is refused: %s', (hosts, words) =>
+  ])('the line %j is rejected with the message "%s"', (hosts, words) =>
     expect(problemsIn({ ...deploy, hosts })).toEqual([mentioning(words)]),
   )
 
@@ -194,11 +194,11 @@ describe('changing the addresses of a running cluster', () => {
   const refusal = async ([, hosts, more]: (typeof CASES)[number]) =>
     blockedOf(planOn(await before, hosts, more).plan).findings
 
-  it.each(CASES)('is refused as %s for %j', async (...one) =>
+  it.each(CASES)('is refused with the error kind %s for hosts %j', async (...one) =>
     expect(new Set((await refusal(one)).map(({ kind }) => kind))).toEqual(new Set([one[0]])),
   )
 
-  it('is refused with the expected messages', async () =>
+  it('is refused with the messages in the saved snapshot', async () =>
     expectWording(
       'networks',
       (await Promise.all(CASES.map(refusal))).map(([first]) => first!),
@@ -284,7 +284,7 @@ describe('a member that joins in another network', () => {
     ]),
   )
 
-  it('is reported as a later step, because the renewal is not a repair', async () => {
+  it('appears in the plan as a later step, after the certificate renewal', async () => {
     const { first, later, anew } = planJson(planFor(await before, ALL, []).plan)
     expect([first, anew]).toEqual([undefined, true])
     expect(later).not.toHaveLength(0)
@@ -353,7 +353,7 @@ describe('the addresses that a member must bind', () => {
     ['203.0.113.1', ['10.0.0.1', '203.0.113.0/24']],
     ['db.example.com', ['10.0.0.1']],
     ['FD00:0::1', ['fd00:0:0::1']],
-  ])('are accepted for %s on a host with %j', (line, addresses) =>
+  ])('are accepted for the hosts line %s if the host has the addresses %j', (line, addresses) =>
     expect(bootstrap(line, addresses)).toEqual([]),
   )
 

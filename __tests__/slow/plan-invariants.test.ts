@@ -22,7 +22,7 @@ const hasOtherEtcd = (host: HostObserved): boolean =>
   (host.process !== undefined && !host.hasMemberData && host.bootstrapMarker === undefined)
 
 describe('safe bootstrap: only empty hosts are bootstrapped', () => {
-  it('never bootstraps if any host has data without our marker file, or another etcd', () => {
+  it('never bootstraps if any host has data without the bootstrap marker file, or another etcd', () => {
     let bootstraps = 0
     fc.assert(
       fc.property(fc.oneof(anyWorld, nearlyBlankWorld), (observed) => {
@@ -69,7 +69,7 @@ describe('safe bootstrap: only empty hosts are bootstrapped', () => {
     )
   })
 
-  it('never bootstraps an empty member while others have data, unless it has the marker file', () => {
+  it('never bootstraps an empty member while others have data, unless it has the marker file of an unfinished bootstrap', () => {
     fc.assert(
       fc.property(anyWorld, (observed) => {
         const empty = observed.hosts.filter(({ hasMemberData }) => !hasMemberData)

@@ -9,7 +9,7 @@ import { type Fault, QUIET, type Scenario, scenarios } from '../simulation/scena
 import { simulate } from '../simulation/simulate.js'
 import { startRun } from '../simulation/world.js'
 
-it('rolling changes with the health regression gate keep the invariants in 100 random scenarios', () => {
+it('simulated rolling changes that compare health before and after each restart keep the invariants in 100 random scenarios', () => {
   const simulateWithGate = (scenario: Scenario) => {
     const markers = new Map<string, HealthBaseline>()
     return simulate(scenario, (task, policy, world, signal) => {
@@ -49,7 +49,7 @@ const closedByReboots = async (fault: Fault, hooks: boolean): Promise<readonly s
 }
 
 it.each(['die-after', 'cancel', 'lost-before'] as const)(
-  'repeated reboots never leave a second host with a closed client port, after %s at any call',
+  'repeated simulated reboots never leave a second host with a closed client port, after the fault %s at any call',
   async (kind) => {
     for (let call = 1; call <= 30; call++)
       for (const hooks of [false, true])

@@ -19,7 +19,8 @@ const MISSING = "the lab's mirror does not have it"
 const archives = archivesHere()
 
 describe('the table of etcd flags', () => {
-  it('includes the release that is checked in every run', () => expect(TABLED_RELEASES).toContain(USUAL))
+  it('includes the etcd release that every test run compares it with', () =>
+    expect(TABLED_RELEASES).toContain(USUAL))
 
   for (const release of TABLED_RELEASES) {
     const options = { ...longUnless(release === USUAL), timeout: 300_000 }

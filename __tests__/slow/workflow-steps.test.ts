@@ -80,7 +80,7 @@ describe('the merge step of the plan workflow', () => {
 })
 
 it.skipIf(lacks('curl'))(
-  'sends a heartbeat if its secret is set, and fails if the monitor rejects it',
+  'the heartbeat step of the workflows pings the monitor if its secret is set, and fails if the monitor rejects it',
   async () => {
     const paths: unknown[] = []
     const server = createServer(({ url }, response) => {
@@ -97,7 +97,7 @@ it.skipIf(lacks('curl'))(
   },
 )
 
-it('refuses to deploy in a re-run', async () => {
+it('the deploy workflow refuses to run as a re-run', async () => {
   const step = stepOf('deploy', 're-run')
   expect(['1', '2'].map((attempt) => evaluate(step.if!, () => attempt))).toEqual([false, true])
   expect(await runStep(step)).toEqual({

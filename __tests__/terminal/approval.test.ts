@@ -47,13 +47,13 @@ describe('the approval prompt', () => {
     [destroy(), undefined, 'staging', "To do this, type the cluster's name, staging:", ''],
     [destroy(ID), ID, 'yes', 'Do this? [y/N]', ''],
   ])(
-    'asks the expected question and checks the answer in case %#',
+    'asks for yes, the cluster ID or the cluster name, and accepts only that answer (case %#)',
     async (asked, needsConfirm, answer, question, refusal) => {
       expect(await ask(asked, needsConfirm, answer)).toEqual([question, refusal])
     },
   )
 
-  it('repeats what cannot be undone', async () => {
+  it('lists the planned steps that cannot be undone', async () => {
     const stages = [{ kind: 'compact', items: [{ member: 'm1', reason: '' }] }] as const
     const questions: string[] = []
     const prompt = (text: string) => (questions.push(text), Promise.resolve('y'))
@@ -84,7 +84,7 @@ it.each([
   [5, undefined, 5, false],
   [5, undefined, 4, true],
 ])(
-  'a backup with %d snapshots, a recorded keep count of %s and snapshot-keep %d needs approval: %s',
+  'a backup asks for approval only if it deletes more than usual (%d stored, previously kept %s, snapshot-keep %d, asks: %s)',
   (stored, recorded, keep, asks) => {
     const seen = running('3.5.30', '3.5.30', '3.5.30')
     const found = w.names.flatMap((member) =>

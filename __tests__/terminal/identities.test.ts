@@ -168,10 +168,13 @@ describe('the passphrase of an encrypted SSH key', () => {
     expect(source.read('ssh-passphrase')).toBe(PASSPHRASE)
   })
 
-  it.each([[undefined], [['']]])('is reported as missing with the answers %j', async (answers) => {
-    const { logIn } = await serverFor(locked, { '.ssh/id_ed25519': locked, '.ssh/id_rsa': wrong })
-    expect((await failureOf(logIn(answers && { answers }))).message).toMatch(
-      /~\/\.ssh\/id_ed25519 is encrypted, and needs its passphrase or "ssh-add '?\/.+\/\.ssh\/id_ed25519'?"/,
-    )
-  })
+  it.each([[undefined], [['']]])(
+    'is reported as missing if the prompt gets no answer (%j)',
+    async (answers) => {
+      const { logIn } = await serverFor(locked, { '.ssh/id_ed25519': locked, '.ssh/id_rsa': wrong })
+      expect((await failureOf(logIn(answers && { answers }))).message).toMatch(
+        /~\/\.ssh\/id_ed25519 is encrypted, and needs its passphrase or "ssh-add '?\/.+\/\.ssh\/id_ed25519'?"/,
+      )
+    },
+  )
 })

@@ -50,7 +50,7 @@ describe('the keys that init stored', () => {
     expect(line).toMatch(/^Using SSH keys from ~\/keys\/etcd-deploy; (ca.pem, )?ca-key.pem in ~\/keys\.$/)
   })
 
-  it('are listed with their input if the user chose the file', async () => {
+  it('are listed with the name of their input if the user chose the file', async () => {
     const { line } = await afterInit({ pw: 'secret' }, { 'sudo-password': 'pw' }).find({ hosts })
     expect(line).toContain('; sudo-password from ~/pw;')
   })
@@ -116,16 +116,19 @@ describe('the stored CA key', () => {
     ),
     [{ operation: 'restore', 'restore-keys': '/a' }, false],
     [{ operation: 'deploy', 'ca-sign-command': 'sign' }, false],
-  ] as const)('is read for %j: %s', async (flags, isRead) => {
-    // Reading a binary file fails, which shows whether the key was read.
-    const finding = afterInit({ 'keys/ca-key.pem': 'no\0text' }).find({ hosts }, { flags })
-    expect(
-      await finding.then(
-        () => false,
-        (error: Error) => error.message.includes('ca-key.pem'),
-      ),
-    ).toBe(isRead)
-  })
+  ] as const)(
+    'is read only by operations that sign certificates (flags %j, read: %s)',
+    async (flags, isRead) => {
+      // Reading a binary file fails, which shows whether the key was read.
+      const finding = afterInit({ 'keys/ca-key.pem': 'no\0text' }).find({ hosts }, { flags })
+      expect(
+        await finding.then(
+          () => false,
+          (error: Error) => error.message.includes('ca-key.pem'),
+        ),
+      ).toBe(isRead)
+    },
+  )
 
   it('is reported by plan if deploy would not find it', async () => {
     const plan = { flags: { operation: 'plan' } }

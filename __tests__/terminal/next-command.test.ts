@@ -30,9 +30,12 @@ it.each<[string, AdvisedRun, string | undefined]>([
   ['deploy prod', { asBefore: ['hosts'] }, undefined],
   ['deploy prod', { onlyHosts: ['127.0.0.1'] }, undefined],
   ['deploy prod', { set: { 'service-user': '@/file' } }, undefined],
-])('the command advised after "%s" for %j is "%s"', (typed, run, command) => {
-  expect(commandAfter(typed.split(' '), run)).toBe(command && `etcd-deploy ${command}`)
-})
+])(
+  'after the CLI command "%s", the suggested input change %j is printed as the command "%s"',
+  (typed, run, command) => {
+    expect(commandAfter(typed.split(' '), run)).toBe(command && `etcd-deploy ${command}`)
+  },
+)
 
 it.each([
   ['etcd-password', 'abc'],

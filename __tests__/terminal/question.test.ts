@@ -8,7 +8,7 @@ it.each([
   [['No'], false],
   [['yess', 'yes\nyes', 'n'], false],
   [['ok', 'yes'], true],
-])('askYesOrNo reads the answers %j as %s', async (answers, expected) => {
+])('the yes/no prompt reads the answers %j as %s', async (answers, expected) => {
   const asked: string[] = []
   const prompt = (question: string) => Promise.resolve(answers[asked.push(question) - 1]!)
   expect(await askYesOrNo(prompt, 'Go on?')).toBe(expected)

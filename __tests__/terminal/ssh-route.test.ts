@@ -58,7 +58,7 @@ describe('logins resolved through ~/.ssh/config', () => {
       { 'ssh-user': 'root', 'ssh-port': 22 },
       undefined,
     ],
-  ])('follow %s', async (_, config, values, logins) => {
+  ])('get the right user and port with %s', async (_, config, values, logins) => {
     const { source, line } = await withConfig(config, { '.ssh/more': 'User eve' }).find({ hosts, ...values })
     const expected = logins ? [`192.0.2.1 ssh=${logins[0]} name=one`, `192.0.2.2 ssh=${logins[1]}`] : hosts
     expect(source.read('hosts')).toBe(expected.join('\n'))
@@ -101,7 +101,7 @@ describe('jump hosts and proxy commands from ~/.ssh/config', () => {
     ['ProxyCommand gate %k\nHost 192.0.2.1\n HostKeyAlias one', 'has %k, which is not supported'],
     ['ProxyCommand gate %k\nHostKeyAlias a;b', 'has %k, which is not supported'],
     ['Nonsense yes', 'Bad configuration option: nonsense'],
-  ])('are rejected for the config %j', async (config, words) => {
+  ])('cause an error for the unusable config %j', async (config, words) => {
     await expect(withConfig(config).find({ hosts })).rejects.toThrow(words)
   })
 

@@ -15,7 +15,7 @@ describe('an abortable pause', () => {
   it.each([
     ['before it starts', 0],
     ['while it waits', 10],
-  ])('rejects with the reason of an abort %s', async (_, afterMs) => {
+  ])('rejects with the abort reason if it is aborted %s', async (_, afterMs) => {
     const controller = new AbortController()
     if (afterMs === 0) controller.abort(reason)
     else setTimeout(() => controller.abort(reason), afterMs)
@@ -23,7 +23,7 @@ describe('an abortable pause', () => {
   })
 })
 
-describe('untilAborted', () => {
+describe('waiting for work until a signal aborts', () => {
   it('passes on the result or the error of the work', async () => {
     const { signal } = new AbortController()
     const failure = new Error('no')
@@ -44,7 +44,7 @@ describe('untilAborted', () => {
   })
 })
 
-describe('waitAtMost', () => {
+describe('waiting for work with a time limit', () => {
   it('returns after the time limit at the latest, and passes on a failure', async () => {
     await waitAtMost(never, 10)
     await waitAtMost(Promise.resolve(), 60_000)

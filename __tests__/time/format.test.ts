@@ -9,4 +9,4 @@ it.each([
   [59_960, '1 min 0 s'],
   [125_000, '2 min 5 s'],
   [3_599_600, '60 min 0 s'],
-])('formats %s ms as %s', (ms, said) => expect(formatDuration(ms)).toBe(said))
+])('a duration of %s ms is formatted as %s', (ms, said) => expect(formatDuration(ms)).toBe(said))

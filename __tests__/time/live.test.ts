@@ -20,7 +20,7 @@ const toldDuring = async (work: (live: Live, tick: () => Promise<void>) => Promi
   return [...new Set(told)]
 }
 
-describe('makeActivityReporter', () => {
+describe('the progress line of a running phase', () => {
   it('reports the phase title and its duration if no activity is set', async () => {
     expect(
       await toldDuring(async (_, tick) => {
@@ -74,18 +74,18 @@ describe('makeActivityReporter', () => {
   })
 })
 
-describe('formatByteProgress', () => {
+describe('the progress of a transfer', () => {
   const cases: readonly [bytes: number, total: number | undefined, text: string][] = [
     [12_340_000, 22_500_000, '12.3 of 22.5 MB (54 %)'],
     [12_340_000, undefined, '12.3 MB'],
     [0, 0, '0.0 MB'],
   ]
-  it.each(cases)('formats %s of %s bytes', (bytes, total, text) =>
+  it.each(cases)('is formatted correctly for %s of %s bytes', (bytes, total, text) =>
     expect(formatByteProgress(bytes, total)).toBe(text),
   )
 })
 
-it('logs download progress every five seconds, not for every chunk', () => {
+it('a download logs its progress every five seconds, not for every chunk', () => {
   const lines: string[] = []
   let now = 0
   const tell = makeDownloadLogger(

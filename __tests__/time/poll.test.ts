@@ -7,7 +7,7 @@ const counter = () => {
   return () => Promise.resolve(++looks)
 }
 
-describe('pollUntil', () => {
+describe('polling until a condition holds', () => {
   it('returns the awaited result, and reports the earlier ones to onWaiting', async () => {
     const before: number[] = []
     const onWaiting = (looks: number) => void before.push(looks)
@@ -26,7 +26,7 @@ describe('pollUntil', () => {
   })
 })
 
-describe('pollEach', () => {
+describe('polling several items', () => {
   it('polls only the items that are not done yet', async () => {
     const asked: number[] = []
     const isDone = (needs: number) => {
