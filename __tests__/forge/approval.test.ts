@@ -24,7 +24,7 @@ const onlyReviewer = (login: string) => (github: GitHub) => {
 const withComment = (body: string) => (github: GitHub) => (github.comments[0]!.body = body)
 const FORGED = releasedComment(HEAD, 'e'.repeat(64))
 
-describe('expect-plan: pull-request', () => {
+describe('the approval check of expect-plan: pull-request', () => {
   it.each<readonly [string, (github: GitHub) => unknown]>([
     ['a second person approved it', () => undefined],
     ['the reviewer commented afterwards', (github) => github.addReview('bob', 'COMMENTED', HEAD)],
@@ -106,13 +106,13 @@ describe('expect-plan: pull-request', () => {
       (github) => github.addReview('bob', 'CHANGES_REQUESTED', HEAD),
       'bob requested changes',
     ],
-  ])('names the unmet condition if %s', async (_, change, expected) => {
+  ])('approves nothing, and says why, if %s', async (_, change, expected) => {
     const result = await approvalAfter(change)
     expect('unmet' in result && (result.unmet.each ?? [result.unmet.why])).toEqual([expected])
   })
 
   it.each(['pulls', 'comments', 'reviews', 'permission'])(
-    'approves nothing if it may not read the %s',
+    'approves nothing if the token may not read the API resource "%s"',
     async (end) => {
       expect(await approvalAfter((github) => deny(github, new RegExp(`${end}$`)))).toEqual({
         unverified: {

@@ -57,7 +57,7 @@ describe('the plan comment', () => {
     ['a personal token', 'release-account', ''],
     ["an app's token", 'deployer[bot]', ''],
     ["an app's token on GitHub Enterprise Server", 'deployer[bot]', '/api/v3'],
-  ])('is found again with %s', async (_, login, prefix) => {
+  ])('is updated, not duplicated, if it was posted with %s', async (_, login, prefix) => {
     const { github, access } = await startJob(prefix)
     github.login = login
     await notify(plan(), access)
@@ -164,7 +164,7 @@ describe('a notification that cannot be sent', () => {
   it.each<Reply>([
     { status: 403, headers: { 'retry-after': '1' } },
     { status: 429, headers: { 'x-ratelimit-remaining': '0', 'x-ratelimit-reset': '1' } },
-  ])('is retried after the rate limit $status $headers', async (limit) => {
+  ])('is retried after a rate limit response with status $status and headers $headers', async (limit) => {
     const { github, access, lines } = await startJob()
     github.hooks.intercept = (_, proceed) => (github.requests.length === 1 ? limit : proceed())
     await notify(failed(), access)
@@ -184,8 +184,8 @@ describe('a notification that cannot be sent', () => {
   })
 })
 
-describe('the token', () => {
-  it.each([301, 302, 307])('does not follow a %d to another server', (status) =>
+describe('an API request with github-token', () => {
+  it.each([301, 302, 307])('does not follow a %d redirect to another server', (status) =>
     withServer(
       (_, response) => response.end('[]'),
       async (other) => {

@@ -41,7 +41,7 @@ describe.each([
   ['as plain UTF-8', (text: string) => text],
   ['with a byte order mark', (text: string) => `\uFEFF${text}`],
   ['with CRLF', (text: string) => (text.includes('^clusters') ? text : text.replaceAll('\n', '\r\n'))],
-])('addCluster on a file saved %s', (_, saved) => {
+])('adding a cluster to a cluster file saved %s', (_, saved) => {
   it.each(FILES)(
     'inserts the cluster and changes nothing else in a file with %s',
     (_what, file, inserted) => {
@@ -52,9 +52,9 @@ describe.each([
   )
 })
 
-describe('addCluster', () => {
+describe('adding a cluster to the cluster file', () => {
   it.each(['123', '1e3', 'null', 'true', '0x1f', '3.10'])(
-    'keeps %s a string, both as a name and as a value',
+    'keeps %s a YAML string, both as a name and as a value',
     (word) => {
       const { cluster } = addCluster({ path: 'f.yml', text: '' }, word, { 'expect-cluster-id': word })
       expect([cluster.name, cluster.values.get('expect-cluster-id')?.text]).toEqual([word, word])

@@ -75,7 +75,7 @@ it.each([
   ['--config-file=/etc/etcd.yml', 'does not accept --config-file'],
   ['--force-new-cluster=true', 'does not accept'],
   ['--discovery-password=hunter22', 'may contain a secret'],
-])('init reports that no input can express %s', async (flag, gap) => {
+])('init reports that no input can express the flag %s of an existing member', async (flag, gap) => {
   const found = await describeDeployed({}, (unit) => unit.replace('\nRestart=', () => ` ${flag}\nRestart=`))
   expect(found.gaps.join()).toContain(gap)
   expect(JSON.stringify(found)).not.toContain('hunter22')

@@ -84,7 +84,7 @@ describe('init for Gitea and Forgejo', () => {
   it.each([
     ['git@git.example.org:a/b', 'gitea'],
     ['git@github.com:a/b', 'github.com'],
-  ])('treats a repository with .gitea/workflows and the remote %s as on %s', async (url, server) => {
+  ])('with .gitea/workflows and the remote %s, assumes that the server is %s', async (url, server) => {
     const { request } = newRepository({
       '.gitea/workflows/a.yml': '',
       '.git/config': `[remote "origin"]\n\turl = ${url}\n`,
@@ -92,7 +92,7 @@ describe('init for Gitea and Forgejo', () => {
     expect(await request('--uses=ops/etcd-deploy@v1')).toMatchObject({ server })
   })
 
-  it('is mentioned if init only assumes GitHub Enterprise Server', async () => {
+  it('is mentioned as an alternative when init guesses that the server is GitHub Enterprise Server', async () => {
     const { request, shown } = newRepository({
       '.git/config': '[remote "origin"]\n\turl = git@example.org:a\n',
     })

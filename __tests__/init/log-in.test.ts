@@ -47,7 +47,7 @@ it('init does not offer to confirm a host key that has changed', async () => {
   await expect(knownAfterLogin(answering([]), { 'ssh-known-hosts': known })).rejects.toThrow('has changed')
 })
 
-it('knownHostsFor omits the keys of other hosts and revoked keys', () => {
+it('the known_hosts lines that init collects omit the keys of other hosts and revoked keys', () => {
   const [good, revoked] = [userKey, openSshKey('ed25519')]
   const known = [
     lineFor('a,b', good),

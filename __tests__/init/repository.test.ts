@@ -41,11 +41,14 @@ it.each([
   ['a/b/node24@v1', true],
   ['a/b@v1.0.0', false],
   ['./tools/etcd', false],
-])('the workflows explain how to pin %s: %s', async (uses, isSaid) => {
-  const workflows = await newRepository().init([`--uses=${uses}`])
-  const saying = workflows.filter(({ text }) => String(text).includes('replace v1 with its commit SHA'))
-  expect(saying).toHaveLength(isSaid ? 4 : 0)
-})
+])(
+  "init's workflows explain pinning to a commit only for a moving tag: %s is explained: %s",
+  async (uses, isSaid) => {
+    const workflows = await newRepository().init([`--uses=${uses}`])
+    const saying = workflows.filter(({ text }) => String(text).includes('replace v1 with its commit SHA'))
+    expect(saying).toHaveLength(isSaid ? 4 : 0)
+  },
+)
 
 it('init does not repeat values from defaults, and overrides those that differ', async () => {
   const defaults = "defaults:\n  version: 3.6.15\n  ssh-user: ops\n  ca-cert: '@ca.pem'\n  data-dir: /srv\n"

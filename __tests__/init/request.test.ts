@@ -36,7 +36,7 @@ const request = (words: readonly string[], dialog = answering()) =>
     findRoute: (read) => findRoute(read, { HOME: home, PATH: process.env['PATH'] }),
   })
 
-describe('readInitRequest', () => {
+describe('reading the flags and answers for init', () => {
   const INVENTORY = '[etcd]\na ansible_host=192.0.2.5 ansible_user=ops ansible_become_pass=hunter2'
 
   it.each([
@@ -158,12 +158,12 @@ describe('readInitRequest', () => {
     ['--client-port=x', 'client-port'],
     ['--hosts=10.0.0.8,,10.0.0.9', 'hosts is incomplete: item'],
     ['--data-dri=/srv', '--data-dir'],
-  ])('refuses %s', async (words, message) => {
+  ])('rejects the invalid flags %s', async (words, message) => {
     await expect(request([...FLAGS, ...words.split(' ')])).rejects.toThrow(message)
   })
 })
 
-describe('writeNewFiles', () => {
+describe('writing the files of init', () => {
   const file = (name: string, text = 'new') => ({ path: join(home, name), text, isPrivate: true })
 
   it.each(['key', 'dangling'])('writes no file if %s already exists', (name) => {

@@ -69,19 +69,19 @@ it.each([
   ['https://git.example.org/a/b@v1', 'gitea', 'https://git.example.org/a/b/src/v1/docs/other-ci.md'],
   ['./tools/etcd', 'github.com', ' tools/etcd/docs/workflows.md'],
 ] as const)(
-  'the next steps after init give the full address of the manual of %s',
+  'the next steps after init link to the manual in the repository of the action %s',
   (uses, server, address) => {
     expect(nextSteps({ ...request, uses, server }, findings(), [])).toContain(address)
   },
 )
 
-it('the next steps for approval by review include the rule that excludes the last pusher', () => {
+it("the next steps after init --ci github-review ask for the branch rule that excludes the last pusher's approval", () => {
   expect(nextSteps({ ...request, ci: 'github-review' }, findings(), [])).toContain(
     'Require approval of the most recent reviewable push',
   )
 })
 
-it('init does not overwrite the steps of an earlier run', () => {
+it('init does not overwrite the setup instructions that an earlier run saved', () => {
   const save = () => setupFile(request, findings(), { keys: [], toCommit: [] })
   writeNewFiles([save()])
   expect(basename(save().path)).toBe('setup-eu-2.txt')

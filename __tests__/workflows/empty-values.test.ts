@@ -128,8 +128,11 @@ it('no workflow uploads an unencrypted snapshot or skips an approval because a v
   )
 })
 
-it.each(SAFEGUARDS)('the error for the fallback value of %s explains where it comes from', (input) => {
-  expect(problemsIn({ ...deploy, 'snapshot-download': 'out', [input]: 'missing' })).toEqual([
-    expect.stringContaining('is the fallback for an empty value'),
-  ])
-})
+it.each(SAFEGUARDS)(
+  'the error for the placeholder that a workflow passes for an empty %s explains where it comes from',
+  (input) => {
+    expect(problemsIn({ ...deploy, 'snapshot-download': 'out', [input]: 'missing' })).toEqual([
+      expect.stringContaining('is the fallback for an empty value'),
+    ])
+  },
+)

@@ -168,12 +168,15 @@ describe('the example workflows', () => {
     ['deploy', '', 1],
     ['restore', ' ', 1],
     ['restore', 'a'.repeat(64), 0],
-  ])('two-runs: the guard step for %s with the digest "%s" exits with %i', (OPERATION, DIGEST, status) => {
-    const [, guard] = example('two-runs').jobs['run']!.steps
-    expect(spawnSync('bash', ['--norc', '-ec', guard!.run!], { env: { OPERATION, DIGEST } }).status).toBe(
-      status,
-    )
-  })
+  ])(
+    'the guard step of two-runs.yml requires a digest for changes: %s with the digest "%s" exits with %i',
+    (OPERATION, DIGEST, status) => {
+      const [, guard] = example('two-runs').jobs['run']!.steps
+      expect(spawnSync('bash', ['--norc', '-ec', guard!.run!], { env: { OPERATION, DIGEST } }).status).toBe(
+        status,
+      )
+    },
+  )
 
   it.each(['deploy', 'plan', 'deploy-reviewed', 'restore'])(
     '%s does not expose the CA key to the job that runs before approval',
@@ -192,7 +195,7 @@ describe('the example workflows', () => {
     expect(namesUsed(example('backup'), 'secrets')).not.toContain('secrets.SSH_PRIVATE_KEY')
   })
 
-  it('the drill destroys only a cluster that it has restored to hosts without data', () => {
+  it('the restore drill destroys only a cluster that it has restored to hosts without data', () => {
     const [restore, , destroy] = ourSteps(example('drill').jobs['drill']!)
     expect(restore?.with).not.toHaveProperty('confirm')
     expect(destroy?.if).toBe(`always() && steps.${restore?.id}.outcome == 'success'`)
@@ -270,7 +273,7 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
   }
 }
 
-describe('outputsNotThere', () => {
+describe('the test helper that finds references to missing outputs', () => {
   const deploy = example('deploy')
   const wrong = (from: string, to: string): readonly string[] => {
     const changed = JSON.parse(JSON.stringify(deploy).replaceAll(from, to)) as Workflow
@@ -320,7 +323,7 @@ describe('the standard workflows', () => {
   })
 })
 
-it.each(examples)('%s needs neither gh nor jq', (path) => {
+it.each(examples)('the example workflow %s needs neither gh nor jq', (path) => {
   expect(textOf(path)).not.toMatch(/\b(?:gh|jq)\b/)
 })
 

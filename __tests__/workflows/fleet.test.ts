@@ -120,7 +120,7 @@ describe('the validation step of the fleet workflow', () => {
       (OPERATION) => [{ OPERATION, CLUSTER: '' }, 'is never run for all clusters'] as const,
     ),
     [{ OPERATION: 'defrag', WAVE_6: 'y, z' }, 'the sixth has y, z'],
-  ])('refuses %o', (env, words) => {
+  ])('fails with an explanation for the invalid request %o', (env, words) => {
     expect(course(env)).toEqual({ status: 1, stdout: expect.stringContaining(words) as string, outputs: '' })
   })
 
@@ -150,11 +150,14 @@ describe('the step of the fleet workflow that collects plans', () => {
     )
   })
 
-  it.each([undefined, '  \n', 'blocked  Some words\n'])('fails if a plan is %j', (text) => {
-    expect(list(text)).toMatchObject({
-      status: 1,
-      stdout: expect.stringContaining('::error::The plan of us has not arrived.') as string,
-      outputs: '',
-    })
-  })
+  it.each([undefined, '  \n', 'blocked  Some words\n'])(
+    "fails if a cluster's plan is missing or unusable: %j",
+    (text) => {
+      expect(list(text)).toMatchObject({
+        status: 1,
+        stdout: expect.stringContaining('::error::The plan of us has not arrived.') as string,
+        outputs: '',
+      })
+    },
+  )
 })

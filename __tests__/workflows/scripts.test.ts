@@ -69,9 +69,12 @@ describe.each(['backup', 's3', 'gcs', 'azure'])('the issue for a failed upload i
     ['success', 'failure', true],
     ['success', 'cancelled', true],
     ['failure', 'failure', false],
-  ])('with the outcome %s and the job status %s is opened: %s', (outcome, status, isOpened) => {
-    expect(evaluate(step.if!, (key) => (key === 'job.status' ? status : outcome))).toBe(isOpened)
-  })
+  ])(
+    'is opened only if the job fails or is cancelled after a successful backup: backup %s, job %s, opened: %s',
+    (outcome, status, isOpened) => {
+      expect(evaluate(step.if!, (key) => (key === 'job.status' ? status : outcome))).toBe(isOpened)
+    },
+  )
 
   it('is opened only once', async () => {
     const issues = [{ title: 'etcd production backup failed' }]
