@@ -62,7 +62,7 @@ export const INIT_FLAGS = {
   },
   environment: {
     description:
-      'The GitHub environment of jobs that change the cluster. The others use one with -read added.',
+      'The GitHub environment of jobs that change the cluster. The others use one with -read added. On Gitea and Forgejo, the prefix of the names of the secrets.',
     default: 'etcd-NAME',
   },
   'runs-on': { description: 'The label of a runner that reaches the hosts.', default: 'self-hosted' },
