@@ -17,7 +17,7 @@ const runScript = (step: Step, github: object): Promise<unknown> =>
 describe.each(['restore', 'drill'])('the search for the newest backup in %s.yml', (name) => {
   const BACKUP = { name: 'etcd-backup', expired: false }
 
-  /** The runs are listed newest first, with IDs from 1. Reading the artifacts of a run without a list fails. */
+  /** The runs are listed newest first, with IDs from 1. A run without `artifacts` causes an API error. */
   const findIn = (...runs: readonly { event?: string; conclusion?: string; artifacts?: object[] }[]) =>
     runScript(scriptStepOf(name), {
       request: (route: string, parameters: object) => {

@@ -3,7 +3,7 @@ import type { HostObserved } from '../cluster/observed-host.js'
 import { SERVICE_NAME, unitName } from '../cluster/places.js'
 import { RECOMMENDED } from '../etcd/releases/release.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
-import { placesIn } from '../etcd/unit/found-start.js'
+import { placesIn, startSettings } from '../etcd/unit/found-start.js'
 import { Failure } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import { parseVersionInput } from '../inputs/parse-release.js'
@@ -143,12 +143,11 @@ const detectClusterInputs = async (
   const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))]
   // Some tools name the service after its member. With one on each host, there is nothing to choose.
   const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1)
-  const portsOf = async (name: string) => portInputs(await observe(() => name))
   const service =
     given['service-name'] ??
-    (isNamedByHost ? undefined : await chooseService(await withGivenPorts(services, given, portsOf), dialog))
+    (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog))
   const atService = {
-    ...(service && (SERVICE_NAME.test(service) ? { 'service-name': service } : await portsOf(service))),
+    ...(service && (SERVICE_NAME.test(service) ? { 'service-name': service } : portInputs(service, first))),
     ...given,
   }
   const running = await observe((index) => service ?? byHost[index]?.[0])
@@ -190,26 +189,29 @@ const servicesOn = (hosts: readonly HostObserved[]): readonly string[] => [
   ]),
 ]
 
-/** Returns the inputs that select the hosts' service if `service-name` cannot, as for `etcd@main`. */
-const portInputs = (hosts: readonly HostObserved[]): InputTexts => {
-  const settings = hosts.map(serviceSettings).find(Boolean)
+/** Returns the inputs that select a service if `service-name` cannot, as for `etcd@main`. */
+const portInputs = (service: string, hosts: readonly HostObserved[]): InputTexts => {
+  const unit = unitName({ serviceName: service })
+  const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
+    ...foreignEtcd.filter((etcd) => etcd.unit === unit),
+    ...dormantEtcd.filter(({ name }) => name === unit),
+  ])
+  // The service that was observed is in neither list.
+  const settings = found ? startSettings(found) : hosts.map(serviceSettings).find(Boolean)
   const [client, peer] = settings ? presentPorts(placesIn(settings)) : []
   return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) }
 }
 
 /** Returns the services that use the ports in `given`, or all services if none does. */
-const withGivenPorts = async (
+const withGivenPorts = (
   services: readonly string[],
   given: InputTexts,
-  portsOf: (service: string) => Promise<InputTexts>,
-): Promise<readonly string[]> => {
+  hosts: readonly HostObserved[],
+): readonly string[] => {
   const inputs = (['client-port', 'peer-port'] as const).filter((name) => given[name])
-  if (services.length < 2 || inputs.length === 0) return services
-  const matching: string[] = []
-  for (const service of services) {
-    const ports = await portsOf(service)
-    if (inputs.every((name) => ports[name] === given[name])) matching.push(service)
-  }
+  const matching = services.filter((service) =>
+    inputs.every((name) => portInputs(service, hosts)[name] === given[name]),
+  )
   return matching.length > 0 ? matching : services
 }
 

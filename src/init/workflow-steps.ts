@@ -8,8 +8,8 @@ export const PROPOSED = 'proposed'
 
 /**
  * GitHub computes refs/pull/N/merge in the background, so under pull_request_target it can be stale or
- * missing. Hooks are disabled because a reused runner may have a core.hooksPath inside the work tree. The trap
- * keeps the next step from planning a half-merged tree.
+ * missing. Hooks are disabled because a reused runner may have a core.hooksPath inside the work tree.
+ * The trap keeps the next step from planning a half-merged tree.
  */
 export const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
   id: merge
