@@ -13,6 +13,7 @@ import type { Account, Gitea } from './server.js'
 const FILE = 'etcd-clusters.yml'
 const PATIENCE = { timeout: 120_000, interval: 250 }
 const TRIGGERS = {
+  ready: '{ push: { branches: [main], paths: [.gitea/workflows/ready.yml] } }',
   plan: 'pull_request_target',
   deploy: `{ push: { branches: [main], paths: [${FILE}] } }`,
   health: 'workflow_dispatch',
@@ -96,6 +97,9 @@ export const createRepository = async (
   await as('ada', 'POST', 'contents', { files })
   const { token } = await as<{ token: string }>('ada', 'POST', 'actions/runners/registration-token')
   const runner = await registerRunner(gitea, token)
+  // Gitea handles a push later, with the branch's commit at that time. If the next push came first, both would
+  // start a deploy, and the second would cancel the first.
+  await runner.finish(await runner.nextTask())
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-checkout-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   const fileAt = (ref: string) =>

@@ -124,16 +124,16 @@ test('on Gitea, an approved pull request deploys, and an outage keeps one issue 
 })
 
 test('on Gitea, the plan comment links to its own run, whose ID is not its number', async () => {
-  const other = await createRepository(gitea!, {}, {})
-  await other.as('ada', 'POST', 'actions/workflows/health.yml/dispatches', { ref: 'main' })
+  // Its first run takes an ID.
+  await createRepository(gitea!, {}, {})
   const { summary } = await openPullRequest()
   const { workflow_runs: runs } = await repository.as<{ workflow_runs: { id: number; html_url: string }[] }>(
     'ada',
     'GET',
     'actions/runs',
   )
-  expect(runs).toMatchObject([{ html_url: `${repository.url}/actions/runs/1` }])
-  expect(runs[0]?.id).not.toBe(1)
+  expect(runs[0]?.html_url).toBe(`${repository.url}/actions/runs/2`)
+  expect(runs[0]?.id).not.toBe(2)
   expect((await repository.comments(PULL))[0]?.body).toContain(`[log](${runs[0]?.html_url})`)
   expect(summary).toContain(`[run](${repository.url}/actions)`)
 })
