@@ -73,7 +73,7 @@ const writeGapTable = ({ measured, database }: Result): string => {
 /** The headline figures in a sentence, for each language that has a README. */
 const HEADLINES = {
   en: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `With three members, a new cluster takes ${fresh} s, and a run with nothing to change takes ${nothing} s.\nA patch upgrade takes ${roll} s in total, plus one \`soak\` period per member, and the longest measured write gap is ${gap} ms.`,
+    `With three members, a new cluster takes ${fresh} s, and a run with nothing to change takes ${nothing} s.\nA patch upgrade takes ${roll} s, not counting the time that it watches each restarted member (\`soak\`). Writes paused for at most ${gap} ms.`,
   zh: (fresh: string, nothing: string, roll: string, gap: string): string =>
     `三个成员时，新建集群需要 ${fresh} 秒，无需改动的运行需要 ${nothing} 秒。\n补丁版本升级共需 ${roll} 秒，另加每个成员一次 \`soak\` 等待；写入中断最长为 ${gap} 毫秒。`,
 } as const
