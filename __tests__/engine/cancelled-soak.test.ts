@@ -14,7 +14,7 @@ const cancelInSoak = (member: string) => {
   return { signal: controller.signal, listener }
 }
 
-describe('a run that is cancelled during the soak time after a restart', () => {
+describe("a run that is cancelled during a member's soak time", () => {
   it.each([
     ['in CI', { soakMs: 120_000 }],
     ['at a terminal, although the soak would end in time', { soakMs: 10_000, cancelGraceMs: 60_000 }],
@@ -28,7 +28,7 @@ describe('a run that is cancelled during the soak time after a restart', () => {
     expect(cluster.hosts.map(({ files }) => files.id)).toEqual(['old', 'old', 'old'])
   })
 
-  it('does not count a defragmented member as healthy', async () => {
+  it('does not report a member as finished if its soak after a defragmentation was cut short', async () => {
     const { task, run } = setUp(['good', 'good', 'good'], '3.5.16', false)
     const { signal, listener } = cancelInSoak('etcd-2')
     const policy = { ...POLICY, soakMs: 120_000 }

@@ -79,7 +79,7 @@ describe.each(SHELLS)("a member's effective raft configuration, under $name", ({
     expect(await seen(BAD, {}, { version })).toEqual({ works: 'unknown', asked: false }),
   )
 
-  it('is accepted without reading the journal if the newest snapshot is consistent or missing', async () => {
+  it('is not looked up in the systemd journal if the newest raft snapshot has the right members or is missing', async () => {
     expect(await seen(GOOD)).toEqual({ works: 'yes', asked: false })
     expect(await seen(Buffer.of())).toEqual({ works: 'yes', asked: false })
     expect(await seen(undefined)).toEqual({ works: 'unknown', asked: false })

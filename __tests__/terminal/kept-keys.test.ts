@@ -36,7 +36,7 @@ const afterInit = (
   return made
 }
 
-describe('the keys that init stored', () => {
+describe('the CA and SSH keys that init stored for the CLI', () => {
   it.each([
     ['the same hosts', { hosts }],
     ['the first host replaced', { hosts: ['192.0.2.4', ...hosts.slice(1)] }],
@@ -61,7 +61,7 @@ describe('the keys that init stored', () => {
     expect(caKeyLack).toBe('the key of ca-cert is not in ~/.config/etcd-deploy/192.0.2.4/ca-key.pem')
   })
 
-  it('are found by the host addresses in their known_hosts file if nothing else lists the hosts', async () => {
+  it('are found without a cluster name, by matching hosts against the known_hosts file beside them', async () => {
     const folder = '.config/etcd-deploy/192.0.2.9-2'
     const { find } = homeWith({
       ...folderOf(folder),

@@ -31,7 +31,7 @@ it.each([{ dataDir }, { caDir }, { peerUrl: member.peerUrl }])(
   },
 )
 
-it('a new member keeps the unit of a removed member of another cluster', () => {
+it('adding a member does not delete the systemd unit that a removed member of another cluster left on the host', () => {
   expect(replacedBy({})).toEqual([])
 })
 

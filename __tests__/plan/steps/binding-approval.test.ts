@@ -160,7 +160,7 @@ describe('two requested changes in one run', () => {
     expect(outline(await withArchive('etcd-{version}.tar.gz'))).toBe('join, roll')
   })
 
-  it('a data move that was killed is completed at the old port', async () => {
+  it('an interrupted move of data-dir is completed before the peer port changes', async () => {
     const wishes: Wishes = { size: [3, 3], directory: true, port: true }
     const asked = inputsFor(wishes)
     const {

@@ -299,7 +299,7 @@ describe('a run that manages users', () => {
     expect(kindsIn(planOf(observed, desired))).toEqual(kinds)
   })
 
-  it('rolls back authentication even if it is locked out, but not for a marker of another cluster', () => {
+  it('disables authentication that an earlier run enabled but never verified, even if etcd refuses its login, and only for the same cluster', () => {
     const dataOf = { clusterId: 'abc', memberId: '1' }
     const silent = w.names.map((member) => ({ member, reason: 'etcdserver: user name is empty' }))
     const outdated = (unprovenSwitch: string) =>
