@@ -24,6 +24,7 @@ const [, RECOMMENDED, NEWER] = LATEST
 const NOT_RUN: Readonly<Record<string, string>> = {
   'docs/ansible-inventory.md': 'replaces the setup',
   'docs/existing-clusters.md': 'replaces the setup',
+  'docs/other-ci.md': 'replaces the setup',
   'docs/secrets.md': 'repeats the setup',
   'docs/tutorial.md': 'replaces the setup',
 }
