@@ -1,12 +1,14 @@
-# Stops a member, moves its directories, and starts it with the staged unit. The timer that rolls back an
-# unconfirmed change must be running.
-# Prints the original directories that remain after a copy to another disk.
+# Stops an etcd member, moves its data and WAL directories, and starts it with the new unit file that the
+# run has already uploaded as `next/unit` in the state directory. The systemd timer that rolls back an
+# unconfirmed change must already be running.
+# A directory that moves to another disk is copied, and its original is kept under a new name. The script
+# prints the paths of those originals.
 #
-# The script finishes even if the runner disconnects. On any exit it starts the rollback unit, which keeps the
-# move if the member is serving and undoes it otherwise. If the script is killed, the timer or the next boot
-# starts that unit.
-# Arguments: state directory, rollback unit, unit directory, service, seconds for the start, then FROM TO for
-# at most two directories, in order.
+# The script finishes even if the CI runner disconnects. On any exit it starts the rollback unit, which keeps
+# the move if the member is serving and undoes it otherwise. If the script is killed, the timer or the next
+# boot starts the rollback unit.
+# Arguments: state directory, rollback unit, unit directory, service, seconds to wait for etcd to start, then
+# the old and the new path (FROM TO) of at most two directories, in the order in which to move them.
 # Exit codes: 21 no timer runs, 22 a directory cannot be moved, 23 etcd did not start, 24 it was not ready in
 # time.
 

@@ -17,7 +17,8 @@ cd /
 
 if [ -z "$container" ]; then
   member_user
-  # Snapshots are verified as the reserved UID 65533. If it cannot reach the binary, pass a file descriptor.
+  # To verify a snapshot, the program runs as the reserved UID 65533, which may lack access to the directory
+  # of the binary. In that case, open the binary here and execute it through file descriptor 7.
   # shellcheck disable=SC2086 # word splitting is intended
   if [ "$uid" = 65533 ] && [ "$pid" = 0 ] && [ -f "$1" ] && ! $drop test -x "$1"; then
     exec 7<"$1"
@@ -29,9 +30,10 @@ if [ -z "$container" ]; then
 else
   [ "$(base64 -w0 2>/dev/null <"/proc/$pid/cgroup")" = "$container" ] || stop 'the container of etcd has stopped during this run'
   if [ "$uid" = 0 ]; then
-    # If the container runs etcd as root, entering it as root would keep all host capabilities. Run as a
-    # reserved UID without an account instead. Pass the TLS files as descriptors 3 to 5: in-memory files that
-    # are unlinked before they are written.
+    # The container runs etcd as root, but a program that entered the container as root would keep all of the
+    # host's capabilities. So run the program as the reserved UID 65533, which has no account. That UID may be
+    # unable to read etcd's TLS files, so pass copies of the CA, certificate and key as file descriptors 3 to
+    # 5. The copies are in memory (/run), and are unlinked before anything is written to them.
     owner=65533:65533 number=3
     for path in ${ca:+"$ca" "$cert" "$key"}; do
       { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $number<\"\$copy\"" && rm -- "$copy" &&

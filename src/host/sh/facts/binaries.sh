@@ -1,5 +1,6 @@
-# Prints digest and version of the etcd binaries in `$bin` that are unchanged since this action installed
-# them. Leaves the names of the others in `$unknown`; `binary NAME` examines one of those.
+# Prints the digest and version of each etcd binary in `$bin` that is unchanged since this action installed
+# it. Both values come from the manifest that was written at installation. The names of the other binaries are
+# left in `$unknown`, and the including script calls `binary NAME` to print the row for each of them.
 
 . lib/unprivileged.sh
 . lib/unsupported-arch.sh

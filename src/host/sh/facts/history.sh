@@ -1,9 +1,15 @@
-# Prints the marker files of earlier runs, in base64:
-# - `destroyed NOTE UNIT`: a service that was destroyed
-# - `restored RECORD`, `restoring RECORD`: the latest and the unfinished restore of `$service`
-# - `aside PATH`: old data that was renamed, in plain text
-# - `switched CLUSTER`, `users`: authentication changes whose logins are not verified yet
-# - `turn NAME TEXT`: a member's unfinished step of a rolling operation
+# Prints what earlier runs of this action have left on the host about their operations. Each row begins with
+# one of these keys, and file contents are in base64:
+# - `destroyed MEMBER UNIT`: a service that `destroy` removed, with the saved description of its member and
+#   its saved unit file
+# - `restored JSON`, `restoring JSON`: the details of the latest finished snapshot restore of `$service`, and
+#   those of an unfinished one
+# - `newdata`: the data directory contains the new data that a restore builds before it replaces the old data
+# - `aside PATH`: an old data directory that was renamed instead of deleted. The path is in plain text.
+# - `switched CLUSTER`: a run enabled authentication in this cluster, and has not verified the logins yet
+# - `users`: a run changed etcd users, and has not verified their logins yet
+# - `turn NAME TEXT`: the name and content of a file that exists while a rolling operation (such as an upgrade
+#   or a restart) has begun on a member and has not finished with it
 
 noted() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
 for file in "${state%/*}"/*/destroyed/member; do

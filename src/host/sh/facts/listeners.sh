@@ -6,7 +6,7 @@
 socket() { # PORT INODE
   case " $ports " in *" $1 "*) echo "$1/$2" ;; esac
 }
-# Prints `PORT/INODE` for each of these sockets.
+# Prints `PORT/INODE` for each TCP socket that listens on one of `$ports`.
 listening() {
   if sockets=$(ss -Htne state listening) && [ -n "$sockets" ]; then
     printf '%s\n' "$sockets" | while read -r _ _ address _ about; do

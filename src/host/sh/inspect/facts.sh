@@ -53,7 +53,8 @@ slow=$(
   noted_dependents "$service" 2>/dev/null | while IFS= read -r line; do printf 'Noted=%s\n' "$line"; done
   down_dependents "$service" 2>/dev/null | while read -r line _; do printf 'Down=%s\n' "$line"; done
   [ ! -s "$state/health-before" ] || printf 'HealthBaseline=%s\n' "$state/health-before"
-  # A host without systemd has no service. Where systemd runs but fails, the missing row is an error.
+  # If the host does not run systemd, report the service as not found. If systemd runs but `systemctl show`
+  # fails, print no LoadState row: the code that parses this output treats the missing row as an error.
   show_service "$service" || [ -d /run/systemd/system ] || echo LoadState=not-found
   wait
 )

@@ -1,8 +1,14 @@
-# Prints what a health check needs from a member's host: certificates, command line, environment, sockets,
-# unit state, recent restarts, disk space and missing files. Read-only.
-# Arguments: service; the paths of its certificate, CA and unit; the action's state directory; how many
-# seconds a restart counts as recent; etcd's PID if known, or 0; `container` or ''; the lock file and
-# the turn's marker file, or ''; then etcd flags (`--NAME=VALUE`) to assume if the real ones cannot be read.
+# Prints what a health check needs from a member's host: etcd's certificates, command line, environment and
+# sockets, the unit's state and recent restarts, free disk space, and missing files. Read-only.
+# Arguments:
+# - the service, and the paths of its certificate, CA and unit file
+# - this action's state directory
+# - for how many seconds a restart counts as recent
+# - etcd's PID if known, or 0
+# - `container` if etcd runs in a container, or ''
+# - the lock file that a run of this action holds while it changes the service, or ''
+# - the file that exists while a rolling operation has not finished with this member, or ''
+# - then etcd flags (`--NAME=VALUE`) to assume if the flags of the running process cannot be read
 
 running_rows() {
 . lib/running-rows.sh

@@ -1,9 +1,12 @@
-# Writes 8 KiB blocks and syncs each, as etcd does with its WAL, and prints dd's report of each.
-# Arguments: service user, directory, number of writes, timeout in seconds, `adopted` for an adopted member
-# or '', and the directory of the markers (lib/marked-directory.sh).
+# Measures disk sync latency: writes 8 KiB blocks to a test file and syncs each, as etcd does with its WAL.
+# Prints dd's report of each write, which includes its duration.
+# Arguments: service user, directory to test, number of writes, timeout in seconds, `adopted` for a member
+# that another tool installed or '', and the directory for the symlinks that let later runs find leftover
+# temporary files (lib/marked-directory.sh).
 #
-# The writes run as the service user, so that a link in the directory cannot lead to root's files. dd's times
-# exclude opening the file. No program may open it through /proc with O_CREAT, which SELinux logs as a denial.
+# The writes run as the service user, so that a symlink in the tested directory cannot lead to root's files.
+# dd's times exclude opening the test file. No program may open the test file through /proc with O_CREAT,
+# because SELinux logs that as a denial.
 
 . lib/path-checks.sh
 . lib/durable.sh

@@ -18,13 +18,15 @@ fi
 shell=/usr/sbin/nologin
 [ -x "$shell" ] || shell=/sbin/nologin
 [ -x "$shell" ] || shell=/bin/false
-# The group must be on disk before the user. `useradd --user-group` writes the user first.
+# Create the group and sync it to disk before creating the user, so that a power loss cannot leave a user
+# without its group. `useradd --user-group` is not used, because it writes the user first.
 if command -v useradd >/dev/null; then
   has_group || add_group
   useradd --system --no-create-home --home-dir /nonexistent --shell "$shell" --gid "$user" -- "$user" >&2
 elif command -v addgroup >/dev/null && command -v adduser >/dev/null; then
   has_group || add_group
-  # BusyBox supports only short options.
+  # This adduser may be BusyBox's, which supports only short options: -S creates a system user, -D sets no
+  # password, and -H creates no home directory.
   adduser -S -D -H -h /nonexistent -s "$shell" -G "$user" "$user" >&2
 else
   echo 'the host has neither useradd nor adduser' >&2

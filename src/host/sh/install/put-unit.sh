@@ -17,7 +17,8 @@ stop() { rm -f -- "$temp"; exit "$1"; }
 trap '' HUP INT TERM
 if [ "$(sha256sum <"$temp")" = "$(sha256sum 2>/dev/null <"$1")" ]; then rm -f -- "$temp"
 elif ! durable_rename "$temp" "$1"; then
-  # If only the sync has failed, the unit is in place and still needs the reload.
+  # durable_rename renames the file and then syncs it. If the temporary file is gone, only the sync has
+  # failed: the new unit file is in place, so systemd must still be reloaded before the failure is reported.
   [ ! -e "$temp" ] || stop 23
   failed=25
 fi

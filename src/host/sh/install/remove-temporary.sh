@@ -15,11 +15,14 @@ remove_file() {
   # shellcheck disable=SC2094 # it is opened only for its lock
   { flock -n 9 && durable_remove -r "./${1##*/}"; } 9<"./${1##*/}"
 }
-# The service user owns the directory of the disk test file. Deleting one name there follows no symlink.
+# Deletes the file that the disk latency test (inspect/sync-times.sh) writes. The service user owns the
+# directory of that file and could replace the file with a symlink. Deleting it as root is still safe, because
+# removing a single name in the current directory follows no symlink.
 remove_disk_test() {
   { approach "${1%/*}" || pin "${1%/*}/."; } && cd -P "./$last" && durable_remove ./.etcd-deploy-sync
 }
-# The marker stays as long as its directory has any leftover.
+# Takes a symlink that points to a directory with temporary files (lib/marked-directory.sh), and deletes those
+# files. The symlink is deleted only once all of them are gone, so that a later run can find the rest.
 remove_marked() {
   marked=$(readlink -- "$1") is_clean=yes
   case $marked in /*)
@@ -42,8 +45,10 @@ remove() {
   esac
 }
 
-# Delete nothing while a run holds the lock of another service, because two clusters may share a directory.
-# A rollback, or a script that has outlived its run, holds the lock of a state directory.
+# Deletes a temporary file, unless other work on this host may be using it: two clusters may share a
+# directory. The script ends without deleting anything more if a run holds the lock of another service, or if
+# any state directory is locked. A rollback holds such a lock, and so does a script that is still running
+# after its run has ended.
 remove_if_idle() {
   for lock in "$locks"/*.lock "${state%/*}"/.*.lock; do
     [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0

@@ -1,7 +1,8 @@
 # Verifies the etcd release archive on stdin, and unpacks it into the host's directory of releases.
 # If stdin ends early, the rest of the archive is read from the parts that upload-part.sh has received.
-# Arguments: that directory, the directory of this release, digest, size, version, `yes` to record etcd's own
-# digest, the directory to work in, and that of the markers (lib/marked-directory.sh).
+# Arguments: the directory of releases, the directory of this release, the archive's digest and size, version,
+# `yes` to record the digest of the etcd binary, the directory to work in, and the directory for the symlinks
+# that let later runs find leftover temporary files (lib/marked-directory.sh).
 
 . lib/path-checks.sh
 . lib/durable.sh

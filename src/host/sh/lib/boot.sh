@@ -1,10 +1,15 @@
-# Shared code of the `restart` and `reboot` scripts. It consumes their first three arguments: the state
-# directory, the service, and the operation.
+# Shared code of the scripts for the `restart` and `reboot` operations. It consumes their first three
+# arguments: the state directory, the service, and the operation.
 #
-# Before a member is restarted, a marker file named after the operation is written on its host. The first line
-# identifies the boot and the service's start before the restart. Until the member is done, the second line is
-# `open`, and the host's other running services follow. An operator can list services that need not start
-# again in the file `$unwanted`, which is deleted with the marker file.
+# Before a member is restarted or its host rebooted, a progress file (`$note`) named after the operation is
+# written in the state directory. Its lines are:
+# - the boot ID and, for `restart`, the service's start time. Comparing them with the current values shows
+#   whether the restart has happened.
+# - `open`, until the member is done
+# - for `reboot`, until the member is done, the host's other running services, one on each line
+#
+# An operator can list services that need not run again after the reboot in the file `$unwanted`, which is
+# deleted together with the progress file.
 
 # shellcheck disable=SC2034 # not every script needs the note
 state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without

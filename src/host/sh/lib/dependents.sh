@@ -80,7 +80,8 @@ note_dependents() (
   { printf '%s\n' "$running"; noted_dependents "$1" | grep -v -x -F -e "$running" || :; } | durable_write "$_note"
 )
 
-# Starts one unit without waiting for it.
+# `start_dependent UNIT` asks systemd to start a unit that depends on etcd. It does not wait for the unit to
+# start, and ignores errors.
 start_dependent() {
   # Ignore a target's requirements, or it would also start units that were not running before.
   case $1 in *.target) _mode=ignore-requirements ;; *) _mode=replace ;; esac

@@ -7,7 +7,8 @@ each_line() {
   set -f
   IFS='
 '
-  # The empty word makes sure that the settings are restored.
+  # The loop body restores IFS and the `-f` option. The extra empty word makes it run even if TEXT has no
+  # lines.
   for _line in $1 ''; do
     IFS=$3
     case $4 in *f*) ;; *) set +f ;; esac

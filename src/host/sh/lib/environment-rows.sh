@@ -1,5 +1,6 @@
-# Functions that print the environment variables that affect etcd. Unrelated ones never leave it, not even by
-# name. Those that may hold a secret are printed without their value, and proxies without user and password.
+# Functions that print the environment variables that affect etcd. Other variables never leave the host, not
+# even their names. A variable that may hold a secret is printed without its value, or omitted if its name
+# contains PASS, SECRET or CREDENTIAL. Proxy URLs are printed without their user name and password.
 
 # Variables that affect etcd or its Go runtime, in addition to ETCD_*.
 env_words='HTTP_PROXY|HTTPS_PROXY|ALL_PROXY|NO_PROXY|http_proxy|https_proxy|all_proxy|no_proxy|GODEBUG|GOGC|GOMAXPROCS|GOMEMLIMIT'

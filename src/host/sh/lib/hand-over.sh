@@ -57,7 +57,7 @@ hand_over() {
   [ "$old_service" = "$new_service" ] || durable_disable "$old_service" --no-reload || return 1
   durable_rename "$temp" "$_new" || return 1
   each_line "$_obsolete" durable_remove || return 1
-  # Enabling the service also reloads systemd.
+  # No daemon-reload is needed for the new unit file, because enabling the service also reloads systemd.
   durable_enable "$new_service"
 }
 

@@ -1,12 +1,15 @@
-# Finds out whether a running member has loaded its files as they are now. File times and systemd's
-# NeedDaemonReload also change without an edit, so a run that changes a cluster records checksums: `$record`
-# has the service's InvocationID, then the output of sha256sum.
-# Needs `$service`, `$state`, `$units`, `$tab`, `$end`, and the output of show_service in `$shown`.
+# Functions that find out whether a member's files have changed since the running etcd loaded them. File times
+# and systemd's NeedDaemonReload cannot show that, because they also change without an edit. So a run that
+# changes a cluster saves the files' checksums in the file `$record`: its first line is the service's
+# InvocationID, and the rest is the output of sha256sum.
+# The including script must set `$service`, `$state`, `$units`, `$tab` (a tab), `$end` (a newline), and
+# `$shown` (the output of show_service, which runs `systemctl show`).
 
 . lib/unit-files.sh
 record=${state%/*}/.${state##*/}.loaded
 
-# `shown_property NAME` sets `$value`.
+# `shown_property NAME` sets `$value` to the systemd property NAME from the `systemctl show` output in
+# `$shown`, or to '' if the property is missing.
 shown_property() {
   value=$end$shown
   case $value in *"$end$1="*) value=${value#*"$end$1="} value=${value%%"$end"*} ;; *) value= ;; esac
@@ -36,8 +39,9 @@ compare_with_record() {
   done
 }
 
-# `matches_record PATH` succeeds if the running etcd has loaded the file as it is now. `$compared` must have
-# the output of compare_with_record.
+# `matches_record PATH` succeeds if the file still has the checksum that was saved for the running etcd, which
+# means that etcd has loaded its current content. The caller must first store the output of
+# compare_with_record in `$compared`.
 matches_record() { case $compared$end in *"${tab}same$tab$1$end"*) ;; *) return 1 ;; esac; }
 
 # Prints the service's unit and its drop-ins, both those on disk and those that systemd has loaded. Omits

@@ -1,9 +1,12 @@
-# A run searches only the directories of its own inputs for leftovers (lib/temporary.sh). So while another
-# directory holds a large temporary file, a symlink in `$markers` points to it. A run finds that marker after a
-# power loss, whatever its inputs are. The script sets `$markers`, or leaves it empty to mark nothing.
+# Lets a later run of this action find large temporary files that a power loss has left behind. A run searches
+# only the directories that its own inputs name (lib/temporary.sh), and those inputs may have changed. So
+# while a directory holds a large temporary file, a symlink in the fixed directory `$markers` points to it,
+# and every run checks those symlinks. The including script sets `$markers`, or leaves it empty to create no
+# symlinks.
 #
-# `mark_directory DIRECTORY` and `unmark_directory DIRECTORY` never fail, because a full system disk must not
-# prevent a backup. They need lib/path-checks.sh and lib/durable.sh.
+# `mark_directory DIRECTORY` creates the symlink, and `unmark_directory DIRECTORY` deletes it. Both ignore
+# errors, because a full system disk must not prevent a backup. They need lib/path-checks.sh and
+# lib/durable.sh.
 
 marker_of() { _marker=$(printf %s "$1" | sha256sum) && _marker=./.etcd-deploy-in-${_marker%% *}; }
 mark_directory() {

@@ -38,7 +38,8 @@ on_folder() (
   esac
 )
 
-# The next five functions are the parts of on_folder. They exit its subshell if they fail.
+# The next five functions (sums_of to move_folder) are helpers of on_folder. Call them only from there: on a
+# failure they call `exit`, which is meant to end only on_folder's subshell.
 sums_of() {
   # shellcheck disable=SC2016,SC2086 # the inner shell expands it; word splitting is intended
   $actor sh -c 'cd -- "$1" && for each in * */*; do [ ! -f "$each" ] || { echo "$each" && $0 <"$each"; }; done' "$hasher" "$1"

@@ -6,8 +6,8 @@
 # shellcheck disable=SC2034 # the caller reads it
 bench_prefix=.etcd-deploy-
 
-# `is_own_folder NAME` succeeds if that is a directory, not a link to one, which only the current user can
-# use.
+# `is_own_folder NAME` succeeds if NAME is a directory that the current user owns and that has mode 0700. It
+# fails for a symlink to such a directory.
 is_own_folder() {
   case $(stat -c '%u %A %a' -- "$1") in "$(id -u) d"*700) ;; *) false ;; esac
 }

@@ -1,7 +1,9 @@
-# Functions for scripts that change a member. A timer on the host rolls the change back unless the run
-# confirms it in time. The script must set `$state`.
-# The first line of `outcome` is `reverting`, `reverted` or `confirmed`. The second is the start time of the
-# process that a rollback restarted. `previous/` exists while a change is unconfirmed.
+# Functions for scripts that change a member. A systemd timer on the host rolls the change back unless the run
+# of this action confirms it in time. The including script must set `$state` to the service's state directory,
+# where these entries track the change:
+# - The file `outcome` has `reverting`, `reverted` or `confirmed` on its first line. Its second line is the
+#   start time of the etcd process that a rollback restarted.
+# - The directory `previous/` holds what a rollback restores, and exists only while a change is unconfirmed.
 
 stop() { echo "$2" >&2; exit "$1"; }
 . lib/path-checks.sh
@@ -14,9 +16,9 @@ take_lock() {
   command -v flock >/dev/null || stop 31 'flock'
   own_state "$state" && exec 9>>"${state%/*}/.${state##*/}.lock" || exit 33
   flock -w 60 9 || stop 32 'locked'
-  # Also lock the state directory itself, as earlier versions of the action do. Any user could hold that lock,
-  # so wait for it only while systemd shows a rollback in progress. The rollback itself ($1 is `revert`) waits
-  # a second at most.
+  # Also lock the state directory itself, because earlier versions of this action use that lock instead of the
+  # lock file. Any user could hold a lock on the directory, so wait for it only while systemd shows a rollback
+  # in progress. If the caller is the rollback itself ($1 is `revert`), wait a second at most.
   exec 8<"$state"
   tries=0
   until flock -n 8; do

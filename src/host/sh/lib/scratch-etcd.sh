@@ -1,11 +1,14 @@
-# Functions that start a temporary etcd next to the real one. It runs as the service user with the lowest CPU
-# and disk priority, and is killed first if memory runs out. Its data is thrown away, so fsync is off. That is
-# set by variable, because releases before 3.4.14 would exit on the unknown flag.
+# Functions that start a temporary etcd on a host where the real member may be running. To protect that
+# member, the temporary etcd has the lowest CPU and disk priority, and is killed first if memory runs out. It
+# runs as the service user. Its data is thrown away, so fsync is disabled. ETCD_UNSAFE_NO_FSYNC is used
+# instead of the flag, because releases before 3.4.14 would exit on the unknown flag.
 #
-# `gentle USER` sets the command prefixes $gently and $as. Fails if the host cannot switch to that user.
+# `gentle USER` sets two command prefixes: $gently lowers a command's priority, and $as runs it as USER. The
+# function fails if the host cannot switch to that user.
 # `start_scratch SECONDS LOG ETCD FLAG...` starts etcd for at most SECONDS on a free port of 127.0.0.1, with
-# its output in LOG. Sets $scratch_etcd to its process group and $url to its client URL. The caller must check
-# that it runs. timeout(1), which makes that group, comes first, because env of uutils forks.
+# its output in LOG. It sets $scratch_etcd to etcd's process group ID and $url to its client URL. The caller
+# must check that etcd is running. timeout(1) creates the process group, so it must come before env(1) in the
+# command: the env of uutils coreutils forks, and $! would then not be the group's ID.
 
 . lib/listens.sh
 . lib/as-user.sh

@@ -1,5 +1,6 @@
-# `switch_to BIN-DIR STORE RELEASE` points the symlinks of etcd's binaries in BIN-DIR at those in
-# STORE/RELEASE. Needs set -e.
+# `switch_to BIN-DIR STORE RELEASE` activates an installed etcd release: it points the symlinks etcd, etcdctl
+# and etcdutl in BIN-DIR at the binaries in STORE/RELEASE. STORE is the directory that has one subdirectory
+# for each installed release. The caller must use `set -e`, because the function does not check for errors.
 
 . lib/keep-binary.sh
 

@@ -14,10 +14,12 @@ each_temporary() {
     set -- "$@" "$_path"/.*.etcd-deploy-unit "$_path"/.*.etcd-deploy-[0-9]* "$_path"/etcd-deploy-*.conf.part
   done
   for _path in "$_states"/*; do
-    # `.done` has the backups of a confirmed change, which may contain an old key.
+    # `.done` holds the files that were saved for rolling back a change that has since been confirmed. It
+    # counts as temporary, and may contain an old private key.
     set -- "$@" "$_path/.done"
     [ -f "$_path/authentication/cluster" ] || set -- "$@" "$_path/authentication"
-    # The rollback of an unconfirmed change can start at any time, and cleans up after itself.
+    # `previous` exists while a change to this service is unconfirmed. Skip the files of that change, because
+    # its rollback can start at any time, and deletes them itself.
     if [ -d "$_path/previous" ]; then _is_changing=yes; continue; fi
     set -- "$@" "$_path/next" "$_path/.previous" "$_path"/*.part "$_path"/.*.etcd-deploy-[0-9]*
   done
@@ -32,6 +34,6 @@ each_temporary() {
     _above=${_above%/*}
     set -- "$@" "$_above"/.etcd-deploy-scratch-*
   done
-  # The markers of lib/marked-directory.sh.
+  # `.etcd-deploy-in-*` are symlinks to other directories that hold temporary files (lib/marked-directory.sh).
   for _path in "$@" "${_states%/*}"/.etcd-deploy-in-*; do ! is_there "$_path" || "$_act" "$_path"; done
 }

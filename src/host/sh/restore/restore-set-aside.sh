@@ -1,6 +1,7 @@
-# Renames the data of a stopped member, and prints `snapshot status` of its database if that is readable.
-# Arguments: state directory, service, service user, data-dir, WAL directory or '', the suffix for the old
-# data, the tool that reads it, seconds for that.
+# Moves a stopped member's old data out of the way of a snapshot restore, by appending a suffix to the names
+# of its `member` and WAL directories. Then prints `snapshot status` of the old database, if that is readable.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', the suffix, the binary
+# that runs `snapshot status` (etcdutl or etcdctl), and the timeout of that command in seconds.
 
 set -e
 . lib/restore.sh

@@ -1,6 +1,8 @@
-# Waits for the services that ran before a reboot, and marks the member as done. Prints `UNIT<TAB>STATE` for
-# each service that is not running; the state is `ended` if that is expected. While a service is down, the
-# member is not marked as done, so that the next run checks it again.
+# Finishes the `restart` or `reboot` of one member. Waits until the host's other services that ran before a
+# reboot are running again, then marks the member as done in the progress file that lib/boot.sh describes.
+# Prints `UNIT<TAB>STATE` for each of those services that is not running. STATE is `ended` if the service is
+# not expected to run. If any other service is still down, the member is not marked as done, so that the next
+# run checks the services again.
 # Arguments: state directory, service, `restart` or `reboot`, and the seconds to wait.
 
 . lib/boot.sh

@@ -8,9 +8,10 @@ state=$1 revert=$2 units=$3 line=$4 turn=${5-}
 . lib/journal.sh
 . lib/dependents.sh
 
-# A renamed service inherits the persistent records of the old name: its latest restore and its former data
-# directories. Failing to move a record does not fail the confirmed change. Without the directory list,
-# remove-old-data assumes that old data there belongs to another service, and keeps it.
+# If the confirmed change renamed the service, moves two files from the old name's state directory to the new
+# one: `restored`, which describes the latest snapshot restore, and `data-folders`, which lists the member's
+# former data directories. The change stays confirmed even if a file cannot be moved. If `data-folders` is
+# lost, `remove-old-data` assumes that old data in those directories belongs to another service, and keeps it.
 inherit_records() {
   [ -f "$state/.done/hand-over" ] && IFS= read -r former <"$state/.done/hand-over" || return 0
   [ "$former" != "${state##*/}" ] && [ "$(property "$former" LoadState)" = not-found ] || return 0

@@ -1,6 +1,9 @@
-# Installs the staged files and release of a member. The rollback timer must be running.
-# Arguments: state directory, rollback unit, bin-dir, name of the release directory in it, then NAME PATH MODE
-# OWNER for each file.
+# Installs a member's new files, and points the symlinks in bin-dir at its new etcd release. The run
+# has uploaded the files and the release's name to `next/` in the state directory. The systemd timer that rolls
+# back an unconfirmed change must already be running.
+# Arguments: state directory, rollback unit, bin-dir, name of the subdirectory of bin-dir that holds the
+# installed releases, then NAME PATH MODE OWNER for each file (its name in `next/`, and where and how to
+# install it).
 
 state=$1 revert=$2 bin=$3 store=$4
 shift 4

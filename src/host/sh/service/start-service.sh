@@ -18,8 +18,8 @@ systemctl restart --no-block -- "$1.service"
 start_dependents "$1"
 [ -n "${2-}" ] || exit 0
 
-# Waiting for the port does not need a quorum: etcd opens it before it asks its peers whether this member was
-# already bootstrapped.
+# Wait for etcd to listen on the port. This works even while the cluster has no quorum, because etcd opens the
+# port before it asks its peers whether this member was already bootstrapped.
 . lib/listens.sh
 waited=0
 until listens "$2" || [ $waited -ge 50 ]; do waited=$((waited + 1)); sleep 0.02; done

@@ -1,5 +1,6 @@
 # Deletes an unfinished snapshot.
-# Arguments: the directory that prepare-snapshot.sh created, and that of the markers (lib/marked-directory.sh).
+# Arguments: the directory that prepare-snapshot.sh created, and the directory for the symlinks that let later
+# runs find leftover temporary files (lib/marked-directory.sh).
 
 . lib/path-checks.sh
 . lib/durable.sh

@@ -1,8 +1,9 @@
 # Renames a verified snapshot to the first free name and prints it, then deletes older snapshots and prints
 # their paths.
 # Arguments: snapshot directory, temporary directory with the snapshot, candidate names separated by spaces,
-# the metadata to store beside it, directory of the markers (lib/marked-directory.sh), then the names to
-# delete. The metadata file is hidden, so that users' scripts see only snapshots.
+# the metadata to store beside the snapshot, the directory for the symlinks that let later runs find leftover
+# temporary files (lib/marked-directory.sh), then the names of the snapshots to delete.
+# The metadata file is hidden, so that users' scripts see only snapshots.
 
 . lib/path-checks.sh
 . lib/durable.sh

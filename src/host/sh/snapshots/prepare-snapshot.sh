@@ -1,5 +1,6 @@
 # Checks the free space, creates a private directory for a snapshot, and prints its path.
-# Arguments: directory, bytes needed, directory of the markers (lib/marked-directory.sh).
+# Arguments: snapshot directory, bytes needed, and the directory for the symlinks that let later runs find
+# leftover temporary files (lib/marked-directory.sh).
 
 . lib/path-checks.sh
 . lib/durable.sh

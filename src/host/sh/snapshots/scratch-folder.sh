@@ -1,6 +1,6 @@
 # Keeps a temporary directory while heartbeats arrive on stdin.
-# Arguments: seconds without a heartbeat until it is deleted, the directory, its mode, and the directory of the
-# markers (lib/marked-directory.sh).
+# Arguments: seconds without a heartbeat until the temporary directory is deleted, its path, its mode, and the
+# directory for the symlinks that let later runs find leftover temporary files (lib/marked-directory.sh).
 
 . lib/scratch-folder.sh
 

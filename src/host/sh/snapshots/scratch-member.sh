@@ -41,9 +41,10 @@ guard "${snapshot%/*}/"
 [ -f "$snapshot" ] || stop "$snapshot is not there"
 [ -s "$snapshot" ] || stop 'rejected: the file is empty'
 open_scratch "$folder" 0700
-# Require space for the restored data and for the temporary etcd's WAL (128 MiB). A stored snapshot also needs
-# space for its copy, and for the WAL of a member on the same disk. For a new one, the backup has already
-# checked the latter.
+# Require free space for the restored data and for the temporary etcd's WAL (128 MiB). An existing snapshot
+# (`stored`) needs more: space for the copy of the snapshot, and space that must remain for the WAL of a real
+# member on the same disk. A snapshot that this run has just taken (`new`) is not copied, and the backup has
+# already checked the space for the real member's WAL.
 size=$(($(stat -L -c %s -- "$snapshot") / 1048576))
 if [ "$kind" = new ]; then need=$((size + 160)); else need=$((size * 2 + 256)); fi
 free=$(free_bytes "$folder") || exit 23
