@@ -14,7 +14,8 @@ Defaults secure_path=/sbin:/bin:/usr/sbin:/usr/bin
 TEXT
   chmod 440 "$1/etc/sudoers.d/cis"
   echo 'Authorized uses only.' >"$1/etc/issue.net"
-  # sshd takes the first value that it reads, so this comes before lab.conf.
+  # sshd uses the first value that it reads for each setting. The prefix `00-` sorts this file before the base
+  # image's lab.conf, so these settings take precedence.
   cat >"$1/etc/ssh/sshd_config.d/00-cis.conf" <<'TEXT'
 PermitRootLogin no
 MaxSessions 4

@@ -2,7 +2,8 @@
 # between hosts.
 
 kind_disk() {
-  # sshd takes the first value that it reads, so this comes before lab.conf.
+  # sshd uses the first value that it reads for each setting. The prefix `00-` sorts this file before the base
+  # image's lab.conf, so these settings take precedence.
   printf '%s\n' 'MaxSessions 2' 'AllowTcpForwarding no' >"$1/etc/ssh/sshd_config.d/00-narrow.conf"
 }
 

@@ -32,7 +32,8 @@ pool_ensure() {
 
 disk_numbers() { seq 0 "$(wc -l <"$(host_dir "$1")/disk-paths")"; }
 
-# disk_make HOST DISK SIZE
+# disk_make HOST DISK SIZE: creates the image of the host's disk number DISK, formats it with the host's file
+# system type, and mounts it.
 disk_make() {
   local image=$POOL/host-$1/$2.img
   truncate -s "$3" "$image"
@@ -46,7 +47,9 @@ disk_make() {
   disk_mount "$1" "$2"
 }
 
-# disk_mount HOST DISK. The periodic commit is rare, because it would hide a missing sync. XFS has no such option.
+# disk_mount HOST DISK: mounts a disk image on the machine that runs the lab. ext4 and btrfs are set to commit
+# only every 300 seconds, because a periodic commit would save data that the code under test forgot to sync.
+# XFS has no such mount option.
 disk_mount() {
   local at options=commit=300
   at=$(host_dir "$1")/disks/$2
@@ -65,7 +68,9 @@ share() {
   mount --make-shared "$path"
 }
 
-# The host sees only the `data` directory of an extra disk, which hides the control file and the filler file.
+# disks_attach HOST: mounts the host's root file system, its shared directory and its extra disks. Only the
+# `data` subdirectory of an extra disk is mounted in the host, so that the host does not see the files that
+# the lab keeps on that disk: the control file of disks_copy and the filler file of fault_fill.
 disks_attach() {
   local dir path number=0
   dir=$(host_dir "$1")
@@ -107,7 +112,9 @@ host_mount() {
   disks_attach "$1"
 }
 
-# The gate's socket is not on the disk, because its server would keep the disk mounted.
+# /var/lib/lab-gate is the socket through which a test intercepts the host's SSH commands (lib/faults.sh).
+# Make it a symlink to a directory outside the host's disk, because the process that listens on the socket
+# would otherwise prevent unmounting the disk for a simulated power loss.
 kind_disk() {
   ln -s lab-shared/gate "$1/var/lib/lab-gate"
   sync -f "$1"
@@ -120,7 +127,9 @@ host_disk_remove() {
 
 reset_host() { power_wipe "$1"; }
 
-# Here a reset needs no saved copy of the blank host. The files of its first boot must survive a power loss.
+# Overrides pristine_save of lib/pristine.sh. These hosts are reset by recreating their disks, so no copy of
+# their initial files is saved. The disks are synced, because the files that the first boot wrote must survive
+# a simulated power loss.
 pristine_save() {
   power_flush "$1"
   touch "$(host_dir "$1")/run.list"
@@ -156,7 +165,8 @@ fault_fill() {
 
 power_flush() { sync -f "$(host_dir "$1")"/disks/*/; }
 
-# host_freeze HOST 1|0
+# host_freeze HOST 1|0: suspends (1) or resumes (0) all processes of the host with the cgroup freezer, and
+# waits until that has taken effect.
 host_freeze() {
   local group
   group=$(cgroup_roots | tail -n 1)/edl$INDEX/host-$1
@@ -165,7 +175,9 @@ host_freeze() {
   wait_until 30 grep -qx "frozen $2" "$group/cgroup.events" || [ "$2" = 0 ] || die "host $1 does not freeze"
 }
 
-# disks_copy HOST NAME. Each disk gets an unsynced control file first, which must be missing from the copy.
+# disks_copy HOST NAME: saves a copy of the host's disk images under NAME, with only the data that would
+# survive a power loss. First it writes a control file to each disk without syncing it. disks_load checks that
+# the copy lacks that file's content, which shows that unsynced writes were really lost.
 disks_copy() {
   local copy=$POOL/saved/$2/host-$1 control=control-$EPOCHREALTIME at
   rm -rf "$copy"
@@ -177,7 +189,8 @@ disks_copy() {
   echo "$control" >"$copy/control"
 }
 
-# disks_load HOST NAME, for a host that is off.
+# disks_load HOST NAME: replaces the host's disks with the copies that disks_copy saved under NAME. The host
+# must be powered off.
 disks_load() {
   local copy=$POOL/saved/$2/host-$1 number
   [ -d "$copy" ] || die "host $1 has no saved state '$2'"

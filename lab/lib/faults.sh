@@ -75,13 +75,16 @@ disk_require() {
   ! host_runs "$1" || die "host $1 of lab '$LAB' is running; switch it off with: lab/lab --lab $LAB kill $1"
 }
 
-# The machine holds this mount, and the host gets it at each boot.
+# fault_disk HOST PATH SIZE: gives a stopped host a separate disk at PATH, simulated by a tmpfs. The tmpfs is
+# mounted on the machine that runs the lab, below the host's root directory, so the host sees it at every
+# boot.
 fault_disk() {
   disk_require "$@"
   local path
   path=$(host_dir "$1")/root$2
   mkdir -p "$path" && mount -t tmpfs -o "size=$3,mode=755" lab-disk "$path"
-  # Shared, as on systemd machines. The host can then tell that the mount is external and survives a reboot.
+  # Give the mount shared propagation, as mounts have on machines that run systemd. From inside the host, that
+  # shows that the mount comes from outside, and therefore survives a reboot of the host.
   mount --make-shared "$path"
 }
 

@@ -1,4 +1,5 @@
-# One host: an overlay over the base, and systemd-nspawn booting it.
+# Functions that create, boot and remove one test host. A host is a systemd-nspawn container, whose root file
+# system is a writable overlay on the read-only Debian image that all hosts share (base.sh).
 
 host_name() { echo "$LAB-$1"; }
 
@@ -56,7 +57,8 @@ host_disk_remove() {
   rm -rf --one-file-system "$dir/upper" "$dir/work" "$dir/pristine"
 }
 
-# A host is complete after its first boot. Otherwise it is a leftover of a failed `up`.
+# Succeeds if the host has finished its first boot, after which pristine_save writes `run.list`. A host
+# directory without that file was left behind by a failed `lab/lab up`.
 host_is_complete() { [ -f "$(host_dir "$1")/run.list" ]; }
 
 host_discard() {
@@ -78,7 +80,7 @@ host_start() {
 host_runs() {
   local supervisor children child status
   { read -r supervisor <"$LAB_DIR/hosts/$1/supervisor.pid"; } 2>/dev/null || return 1
-  # The list ends without a newline.
+  # The kernel's list of child PIDs ends without a newline, so `read` fails even though it has read the list.
   { read -r -a children <"/proc/$supervisor/task/$supervisor/children" || true; } 2>/dev/null
   for child in "${children[@]}"; do
     { mapfile -t status <"/proc/$child/status"; } 2>/dev/null || continue

@@ -42,7 +42,8 @@ kind_load() {
   [[ $KIND =~ ^[a-z0-9-]+$ && -f $LAB_HOME/kinds/$KIND.sh ]] || die "there is no kind '$KIND'; there are: $(kind_names | paste -sd' ')"
   # shellcheck source=/dev/null
   . "$LAB_HOME/kinds/$KIND.sh"
-  # The release directories depend on the architecture.
+  # Compute the lab's paths again: the kind may have set KIND_ARCH, and the directories of etcd releases
+  # depend on the architecture.
   lab_paths
 }
 
@@ -55,7 +56,9 @@ kind_base() {
   echo "$STATE/kinds/$KIND-${recipe:0:12}"
 }
 
-# Uses its own lock, so that labs of the default kind never wait for this build.
+# Installs the tools that this kind of host needs, and builds its root file system image if it has its own and
+# that image is missing. The build takes a lock for this kind instead of the shared setup lock, so that labs
+# of the default kind never wait for it.
 kind_build() {
   local base old work=$STATE/kinds/$KIND.work
   kind_tools

@@ -2,7 +2,8 @@
 
 setup() {
   mkdir -p "$STATE/base" "$MIRROR_DIR" "$RELEASES_DIR" "$STATE/labs" "$STATE/locks"
-  # If the setup is complete, do not wait for the lock: another lab's setup may be compiling.
+  # If everything is already installed, return without taking the setup lock. Another lab's setup may hold
+  # that lock for a long time while it compiles etcd.
   ! setup_is_done || return 0
   exec 9>"$STATE/setup.lock"
   flock 9
@@ -111,7 +112,7 @@ lab_remove() {
   for number in $(host_numbers); do
     [ ! -d "$(host_dir "$number")/root" ] || host_forget_lock "$number"
   done
-  # Deepest first.
+  # Unmount everything below the lab's directory. The reverse sort puts nested mounts before their parents.
   awk -v dir="$LAB_DIR/" 'index($2, dir) == 1 { print $2 }' /proc/mounts | sort -r | while read -r target; do
     umount "$target" 2>/dev/null || umount -l "$target"
   done

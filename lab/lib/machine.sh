@@ -26,7 +26,9 @@ machine_obstacle() {
 
 has_capability() { (((0x$(awk '$1 == "CapEff:" { print $2 }' /proc/self/status) >> $1) & 1)); }
 
-# Capabilities are not enough: seccomp, AppArmor, a user namespace or a missing kernel module can still refuse each of these.
+# Checks that this machine can run test hosts, by trying what they need: namespaces, tmpfs and overlay mounts,
+# device nodes, a bridge and a veth pair. Checking the process's capabilities is not enough, because seccomp,
+# AppArmor, a user namespace or a missing kernel module can still prevent each of these operations.
 machine_probe() {
   unshare --mount --net --uts --ipc --cgroup --pid --fork --mount-proc sh -ec '
     mount -n -t tmpfs probe /tmp

@@ -1,5 +1,7 @@
-# The switch of a lab is a bridge in a network namespace of its own, so that no firewall rule of the machine applies
-# between hosts. `edl<index>` on the machine is the machine's port of that switch, `ve<n>` in the namespace is host n's.
+# The network of a lab. Its hosts are connected by a bridge in a separate network namespace, so that the
+# firewall rules of the machine that runs the lab do not apply to traffic between hosts. The interface
+# `edl<index>` connects that machine to the bridge, where <index> is the lab's number. The interface `ve<n>`
+# in the bridge's namespace connects host n.
 
 # Reserves a lab index by creating the network namespace with that name.
 network_claim() {
@@ -84,7 +86,9 @@ table inet lab {
 TEXT
 }
 
-# fault_nat HOST ADDRESS: NAT without a hairpin. The other hosts translate, so the machine reaches HOST as before.
+# fault_nat HOST ADDRESS: simulates NAT without hairpinning. The other hosts reach HOST at ADDRESS and see its
+# connections come from ADDRESS, but HOST cannot reach itself there. The translation rules are installed on
+# the other hosts, so the machine that runs the lab still reaches HOST at its real address.
 fault_nat() {
   [ $# -eq 2 ] || die "usage: nat HOST ADDRESS"
   local other inside

@@ -1,7 +1,9 @@
 # Makes a running host blank again: stops what was started on it, then restores its files.
 
-# reset_host NUMBER [--keep|--spare DIRECTORY]: resets everything but the directory. --keep leaves it in
-# place, and --spare hides it until a later reset with --keep.
+# reset_host NUMBER [--keep|--spare DIRECTORY]: returns a host to its state after the first boot. Both options
+# preserve the content of DIRECTORY. With --keep, the directory is at its path after the reset. With --spare,
+# the directory is moved to /var/cache/kept, so that the host looks blank, and a later reset with --keep moves
+# it back.
 reset_host() {
   local dir changed how=${2:-} kept=${3:-}
   dir=$(host_dir "$1")

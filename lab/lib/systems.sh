@@ -1,5 +1,7 @@
-# Labs whose hosts differ. Each host runs one of the SYSTEMS in turn. A system is a kind, of which the image and
-# the changes to the disk are used. The lab's own kind still decides the login, the network and the type of disk.
+# Support for labs whose hosts run different operating systems. SYSTEMS lists names of host kinds (kind.sh),
+# such as debian-11, which are assigned to the hosts round-robin. A host takes only the root file system image
+# and the changes to its disk from the kind that it is assigned. The SSH user, the network and the type of
+# disk still come from the kind of the whole lab.
 
 # Loads the requested systems, or else those of the running lab. Most labs have none.
 systems_load() {
@@ -32,7 +34,8 @@ each_system() {
   for system in $SYSTEMS; do with_system "$system" "$@"; done
 }
 
-# in_turn NUMBER WORD...: prints the word for this host. The list repeats for further hosts.
+# in_turn NUMBER WORD...: prints the NUMBERth WORD, counting from 1, to assign values to hosts round-robin. If
+# NUMBER is greater than the number of words, the list repeats.
 in_turn() { echo "${*:2 + ($1 - 1) % ($# - 1):1}"; }
 
 # with_system_of NUMBER CMD...: runs CMD for the system of this host, if the lab has systems.
