@@ -3,6 +3,7 @@ import './uncaught-errors.js'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { withoutDocComments } from './doc-comments.js'
 
 const [directory = ''] = process.argv.slice(2)
 
@@ -10,10 +11,15 @@ const [directory = ''] = process.argv.slice(2)
 const toAscii = (code: string): string =>
   code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
+const finished = (name: string): string =>
+  toAscii(withoutDocComments(readFileSync(join(directory, name), 'utf8')))
+
+writeFileSync(join(directory, 'post.js'), finished('post.js'))
+
 const files = readdirSync(directory)
   .filter((name) => name.endsWith('index.js'))
   .toSorted()
-  .map((name) => ({ name, code: toAscii(readFileSync(join(directory, name), 'utf8')) }))
+  .map((name) => ({ name, code: finished(name) }))
 
 // An update may replace dist/ while a run waits for approval. Two builds use different names for the same
 // function, so each file that is loaded later checks that it belongs to the index.js that is running.
