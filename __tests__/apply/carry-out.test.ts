@@ -101,6 +101,13 @@ describe('applying a plan', () => {
     expect(await touched(waiting, ['prepare', 'guard'])).toBe(0)
   })
 
+  it('records the loaded files of a new cluster with the command that removes the bootstrap marker', async () => {
+    const label = 'remove /var/lib/etcd-deploy/etcd/bootstrap and record the loaded files'
+    expect((await recorded(w.freshWorld)).filter((line) => line.includes('loaded files'))).toEqual(
+      w.names.map((name) => `${name}: ${label}`),
+    )
+  })
+
   it('removes the uploaded files from all hosts if a cancel prevents a step from starting', async () => {
     const { ran, context } = hostsThat()
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }

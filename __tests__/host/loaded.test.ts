@@ -1,5 +1,5 @@
 import { execFileSync, spawn } from 'node:child_process'
-import { appendFileSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, mkdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { parseFacts } from '../../src/host/parse-facts.js'
@@ -109,6 +109,36 @@ describe.each(SHELLS)(
       expect(pending().ca).toBe(true)
       record()
       expect(pending().ca).toBe(true)
+    })
+
+    describe('the script that finishes a bootstrap', () => {
+      const MARKER = 'state/kv/bootstrap'
+      const finish = () =>
+        runScript(sh['finish-bootstrap'], at(MARKER), at('state/kv'), 'kv', at('units'), at(CA))
+      beforeEach(() => {
+        mkdirSync(at('state/kv'))
+        setSystemd({ NeedDaemonReload: 'no' })
+      })
+
+      it('removes the marker and records the loaded files', () => {
+        writeFileSync(at(MARKER), '')
+        finish()
+        expect(existsSync(at(MARKER))).toBe(false)
+        setSystemd()
+        expect(pending()).toEqual({ unit: false, ca: false })
+      })
+
+      it('succeeds if only the record cannot be written', () => {
+        writeFileSync(at(MARKER), '')
+        mkdirSync(at('state/.kv.loaded.part'))
+        finish()
+        expect([MARKER, 'state/.kv.loaded'].filter((path) => existsSync(at(path)))).toEqual([])
+      })
+
+      it('fails if the marker cannot be removed', () => {
+        mkdirSync(at(MARKER))
+        expect(finish).toThrow(/rm: .*bootstrap/)
+      })
     })
 
     it('does not record a unit as loaded if systemd has not read it', () => {

@@ -3,7 +3,7 @@ import { errorSentence } from '../failure.js'
 import { recordLoadedFiles } from '../host/loaded.js'
 import type { Site } from '../host/site.js'
 import { membersIn, type Stage } from '../plan/stage.js'
-import type { StageContext } from './context.js'
+import type { ApplyContext, StageContext } from './context.js'
 
 /**
  * Records which files the verified and the new members run with, so that later plans can compare contents
@@ -11,9 +11,11 @@ import type { StageContext } from './context.js'
  */
 export const recordWhatMembersLoaded = async (
   stages: readonly Stage[],
-  context: StageContext,
+  context: StageContext & Partial<Pick<ApplyContext, 'plan'>>,
 ): Promise<void> => {
-  const running = membersIn(stages, 'verify', 'join')
+  // The command that removes a bootstrap marker also writes the record.
+  const recorded = membersIn(context.plan?.stages ?? [], 'confirm')
+  const running = membersIn(stages, 'verify', 'join').filter((member) => !recorded.includes(member))
   await Promise.all(
     context.hosts
       .filter(({ site }) => running.includes(site.member))
@@ -25,7 +27,7 @@ export const recordWhatMembersLoaded = async (
   )
 }
 
-const filesReadAtStart = ({ member, layout }: Site, { observed }: StageContext): readonly string[] => {
+export const filesReadAtStart = ({ member, layout }: Site, { observed }: StageContext): readonly string[] => {
   if (layout.adopted === undefined) return [tlsFilePaths(layout).ca]
   const { ca, peerCa } = layout.adopted.files
   const config = observed.hosts.find((host) => host.member === member)?.adopted?.config?.path ?? ''

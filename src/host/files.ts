@@ -141,10 +141,6 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
 export const writeBootstrapMarker = (site: Site, text: string): Promise<void> =>
   writeNote(site, bootstrapMarkerPath(site.layout.serviceName), text)
 
-/** Call this once the cluster has been observed to be healthy. */
-export const removeBootstrapMarker = (site: Site): Promise<void> =>
-  removeNote(site, bootstrapMarkerPath(site.layout.serviceName))
-
 /**
  * Records on the host that this run is about to enable a downgrade of the cluster. If the run dies, the next
  * one knows that it may cancel the downgrade.

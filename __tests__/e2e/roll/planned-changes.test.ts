@@ -15,7 +15,7 @@ const WRITES: Readonly<Record<string, readonly ReportedStage['kind'][]>> = {
   'create etcd': ['prepare'],
   'create directories': ['prepare', 'correct', 'snapshot', 'staging'],
   'write bootstrap': ['prepare'],
-  'remove bootstrap': ['confirm'],
+  'remove bootstrap and record the loaded files': ['confirm'],
   'write etcd.service': ['prepare'],
   'write etcd.service and have systemd read it': ['guard', 'correct'],
   'write ca.pem, etcd-key.pem, etcd.pem': ['prepare'],

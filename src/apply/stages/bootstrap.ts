@@ -3,7 +3,6 @@ import { thenRunAgain } from '../../engine/stop.js'
 import { Failure, errorSentence, stepIn } from '../../failure.js'
 import { retireRemovedMember } from '../../host/data.js'
 import {
-  removeBootstrapMarker,
   putUnit,
   removeRetiredUnit,
   ensureDirectories,
@@ -11,6 +10,7 @@ import {
   writeBootstrapMarker,
   ensureUser,
 } from '../../host/files.js'
+import { finishBootstrap } from '../../host/loaded.js'
 import { activateRelease } from '../../host/release.js'
 import { enableAndStart } from '../../host/service.js'
 import { UNKNOWN_MEMBER_ID } from '../../plan/changes.js'
@@ -30,6 +30,7 @@ import {
 } from '../context.js'
 import { startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
+import { filesReadAtStart } from '../record-loaded.js'
 import { sendRelease, type StoredRelease } from '../release.js'
 import { waitUntilActive } from '../serving.js'
 
@@ -74,7 +75,7 @@ export const removeBootstrapMarkers = (
   onAllHosts(
     hostsOfItems(context, items),
     'the cluster is healthy; the next run removes the bootstrap markers',
-    ({ site }) => removeBootstrapMarker(site),
+    ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)),
     context.signal,
   )
 
