@@ -1,24 +1,27 @@
 /** Opens the first connection of a run to SSH servers on loopback that start late. */
 import { once } from 'node:events'
 import { connect, createServer, type AddressInfo } from 'node:net'
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { beforeEach, expect, it, type MockInstance, onTestFinished, vi } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import { withReachable, withSessions } from '../../src/run/sessions.js'
-import { pause } from '../../src/time/abort.js'
+import * as abort from '../../src/time/abort.js'
 import { ca, type Texts } from '../inputs/setting.js'
 import { openSshKey, parsed } from '../ssh/keys.js'
 import { startServer, type TestServerOptions, userKey } from '../ssh/server.js'
 import { healthRun } from './health-run.fixture.js'
 
-vi.mock('../../src/time/abort.js', { spy: true })
+let pause: MockInstance<typeof abort.pause>
 
 /** Replaces the pauses between attempts. `step` receives the number of the pause, starting with 1. */
 const atEachPause = (step: (count: number) => unknown): void => {
   let count = 0
-  vi.mocked(pause).mockImplementation(async () => void (await step(++count)))
+  pause.mockImplementation(async () => void (await step(++count)))
 }
 
-beforeEach(() => void vi.mocked(pause).mockReset())
+beforeEach(() => {
+  pause = vi.spyOn(abort, 'pause')
+  return () => pause.mockRestore()
+})
 
 type State = 'up' | 'down' | 'throttled' | 'nologin'
 
@@ -75,7 +78,7 @@ it.each(['down', 'nologin', 'throttled'] as const)('a plan waits for a host that
   expect(lines.filter((line) => line.startsWith('waiting'))).toEqual([
     expect.stringMatching(/^waiting up to 10 min for m1: cannot connect over SSH: /),
   ])
-  expect(vi.mocked(pause).mock.calls.map(([ms]) => ms)).toEqual([2000, 4000, 8000, 10_000, 10_000])
+  expect(pause.mock.calls.map(([ms]) => ms)).toEqual([2000, 4000, 8000, 10_000, 10_000])
   // A host that is up is not polled.
   expect(hosts[1]!.connections).toBe(2)
 })
@@ -152,7 +155,7 @@ it('a cancel ends the wait for hosts', async () => {
   const run = runOn([await host('down')], {}, () => cancel.abort(new Failure({ what: 'cancelled' })))
   await expect(withSessions({ ...run, signal: cancel.signal }, memberNames)).rejects.toThrow('cancelled')
   // The pause ends too, so that it does not keep the process alive.
-  await expect(vi.mocked(pause).mock.results[0]?.value).rejects.toThrow('cancelled')
+  await expect(pause.mock.results[0]?.value).rejects.toThrow('cancelled')
 })
 
 it('accept-new reports each host key once, although the wait logs in twice', async () => {

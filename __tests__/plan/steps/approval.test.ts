@@ -1,9 +1,9 @@
-import { describe, expect, it, vi } from 'vitest'
+import { Hash } from 'node:crypto'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { version } from '../../../package.json'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { failureFacts } from '../../../src/failure.js'
-import { sha256 } from '../../../src/plan/differences/text-diff.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { approvedDeletions } from '../../../src/plan/steps/approval.js'
@@ -20,8 +20,6 @@ import { readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
 import * as w from '../world.js'
 import { backup, clusterWith, type Housekeeping, upgrade, withoutCa } from './housekeeping.fixture.js'
-
-vi.mock('../../../src/plan/differences/text-diff.js', { spy: true })
 
 const decide = (desired: Desired, observed: Observed, given = desired, previous?: Decision) => {
   const ci = { info: () => {}, debug: () => {}, warning: () => {} }
@@ -161,11 +159,12 @@ describe('a plan digest that etcd-deploy 1.1.0 has printed', () => {
     const rows = Array.from({ length: 7 }, (_, index) => ({ member: `m${index}`, rows: [] }))
     const observed = clusterWith({})
     const plan = readyOf(makePlan(upgrade, observed, { now: w.now }))
-    vi.mocked(sha256).mockClear()
+    const hashes = vi.spyOn(Hash.prototype, 'digest')
+    onTestFinished(() => hashes.mockRestore())
     const seven = { ...observed, upgrade: { rows } }
     expect(approvedDeletions('a'.repeat(64), { plan, target: upgrade }, upgrade, seven)).toBeUndefined()
-    expect(vi.mocked(sha256).mock.calls.length).toBeGreaterThan(128)
-    expect(vi.mocked(sha256).mock.calls.length).toBeLessThan(4000)
+    expect(hashes.mock.calls.length).toBeGreaterThan(128)
+    expect(hashes.mock.calls.length).toBeLessThan(4000)
   })
 })
 
