@@ -2,6 +2,7 @@
  * Fails if files of a directory (default: src) import each other in a cycle. oxlint's `import/no-cycle` does
  * not follow `import()`, which the bundle's lazy loading uses.
  */
+import './uncaught-errors.js'
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
