@@ -1,5 +1,6 @@
 # Prints `deleted PATH` if the member's database file is missing, or if its process uses a database or WAL that
-# was deleted or replaced. A third field `rewritable` means that only the database file is affected.
+# was deleted or replaced. A third field `rewritable` means that only the database file is affected, which a
+# defragmentation writes again from the copy that etcd has open.
 # Needs `$first_log`, the oldest WAL file or ''.
 
 . lib/each-line.sh

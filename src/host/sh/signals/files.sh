@@ -58,8 +58,8 @@ disk data "$data"
 disk wal "$wal"
 row read disks
 
-# Prints `lost KIND PATH TARGET` for each open file of etcd that is not where a start would look for it. Fails
-# if the process has no such files open.
+# Prints `lost KIND PATH TARGET` for each database or WAL file (KIND) that etcd has open as TARGET, but would not
+# find at PATH after a restart. Fails if the process has no database or WAL file open at all.
 lost_files() {
   database=$data/member/snap/db
   reach "$database" && reach "$wal" || return 1
