@@ -16,23 +16,16 @@ __webpack_require__.d(__webpack_exports__, {
 // UNUSED EXPORTS: Stanza, armor, generateHybridIdentity, generateIdentity, generateX25519Identity, identityToRecipient, webauthn
 
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/utils.js
-/**
- * Utilities for hex, bytes, CSPRNG.
- * @module
- */
 /*! noble-hashes - MIT License (c) 2022 Paul Miller (paulmillr.com) */
-/** Checks if something is Uint8Array. Be careful: nodejs Buffer will return true. */
 function utils_isBytes(a) {
     return a instanceof Uint8Array || (ArrayBuffer.isView(a) && a.constructor.name === 'Uint8Array');
 }
-/** Asserts something is positive integer. */
 function utils_anumber(n, title = '') {
     if (!Number.isSafeInteger(n) || n < 0) {
         const prefix = title && `"${title}" `;
         throw new Error(`${prefix}expected integer >= 0, got ${n}`);
     }
 }
-/** Asserts something is Uint8Array. */
 function utils_abytes(value, length, title = '') {
     const bytes = utils_isBytes(value);
     const len = value?.length;
@@ -45,21 +38,18 @@ function utils_abytes(value, length, title = '') {
     }
     return value;
 }
-/** Asserts something is hash */
 function ahash(h) {
     if (typeof h !== 'function' || typeof h.create !== 'function')
         throw new Error('Hash must wrapped by utils.createHasher');
     utils_anumber(h.outputLen);
     utils_anumber(h.blockLen);
 }
-/** Asserts a hash instance has not been destroyed / finished */
 function utils_aexists(instance, checkFinished = true) {
     if (instance.destroyed)
         throw new Error('Hash instance has been destroyed');
     if (checkFinished && instance.finished)
         throw new Error('Hash#digest() has already been called');
 }
-/** Asserts output is properly-sized byte array */
 function utils_aoutput(out, instance) {
     utils_abytes(out, undefined, 'digestInto() output');
     const min = instance.outputLen;
@@ -67,46 +57,36 @@ function utils_aoutput(out, instance) {
         throw new Error('"digestInto() output" expected to be of length >=' + min);
     }
 }
-/** Cast u8 / u16 / u32 to u8. */
 function u8(arr) {
     return new Uint8Array(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-/** Cast u8 / u16 / u32 to u32. */
 function utils_u32(arr) {
     return new Uint32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
 }
-/** Zeroize a byte array. Warning: JS provides no guarantees. */
 function utils_clean(...arrays) {
     for (let i = 0; i < arrays.length; i++) {
         arrays[i].fill(0);
     }
 }
-/** Create DataView of an array for easy byte-level manipulation. */
 function utils_createView(arr) {
     return new DataView(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-/** The rotate right (circular right shift) operation for uint32 */
 function rotr(word, shift) {
     return (word << (32 - shift)) | (word >>> shift);
 }
-/** The rotate left (circular left shift) operation for uint32 */
 function rotl(word, shift) {
     return (word << shift) | ((word >>> (32 - shift)) >>> 0);
 }
-/** Is current platform little-endian? Most are. Big-Endian platform: IBM */
 const utils_isLE = /* @__PURE__ */ (() => new Uint8Array(new Uint32Array([0x11223344]).buffer)[0] === 0x44)();
-/** The byte swap operation for uint32 */
 function byteSwap(word) {
     return (((word << 24) & 0xff000000) |
         ((word << 8) & 0xff0000) |
         ((word >>> 8) & 0xff00) |
         ((word >>> 24) & 0xff));
 }
-/** Conditionally byte swap if on a big-endian platform */
 const swap8IfBE = (/* unused pure expression or super */ null && (utils_isLE
     ? (n) => n
     : (n) => byteSwap(n)));
-/** In place byte swap for Uint32Array */
 function byteSwap32(arr) {
     for (let i = 0; i < arr.length; i++) {
         arr[i] = byteSwap(arr[i]);
@@ -122,10 +102,6 @@ const hasHexBuiltin = /* @__PURE__ */ (() =>
 typeof Uint8Array.from([]).toHex === 'function' && typeof Uint8Array.fromHex === 'function')();
 // Array where index 0xf0 (240) is mapped to string 'f0'
 const hexes = /* @__PURE__ */ Array.from({ length: 256 }, (_, i) => i.toString(16).padStart(2, '0'));
-/**
- * Convert byte array to hex string. Uses built-in function, when available.
- * @example bytesToHex(Uint8Array.from([0xca, 0xfe, 0x01, 0x23])) // 'cafe0123'
- */
 function bytesToHex(bytes) {
     utils_abytes(bytes);
     // @ts-ignore
@@ -149,10 +125,6 @@ function asciiToBase16(ch) {
         return ch - (asciis.a - 10); // 'b' => 98-(97-10)
     return;
 }
-/**
- * Convert hex string to byte array. Uses built-in function, when available.
- * @example hexToBytes('cafe0123') // Uint8Array.from([0xca, 0xfe, 0x01, 0x23])
- */
 function hexToBytes(hex) {
     if (typeof hex !== 'string')
         throw new Error('hex string expected, got ' + typeof hex);
@@ -175,13 +147,7 @@ function hexToBytes(hex) {
     }
     return array;
 }
-/**
- * There is no setImmediate in browser and setTimeout is slow.
- * Call of async fn will return Promise, which will be fullfiled only on
- * next scheduler queue processing step and this is exactly what we need.
- */
 const nextTick = async () => { };
-/** Returns control to thread each 'tick' ms to avoid blocking. */
 async function utils_asyncLoop(iters, tick, cb) {
     let ts = Date.now();
     for (let i = 0; i < iters; i++) {
@@ -194,26 +160,16 @@ async function utils_asyncLoop(iters, tick, cb) {
         ts += diff;
     }
 }
-/**
- * Converts string to bytes using UTF8 encoding.
- * Built-in doesn't validate input to be string: we do the check.
- * @example utf8ToBytes('abc') // Uint8Array.from([97, 98, 99])
- */
 function utf8ToBytes(str) {
     if (typeof str !== 'string')
         throw new Error('string expected');
     return new Uint8Array(new TextEncoder().encode(str)); // https://bugzil.la/1681809
 }
-/**
- * Helper for KDFs: consumes uint8array or string.
- * When string is passed, does utf8 decoding, using TextDecoder.
- */
 function kdfInputToBytes(data, errorTitle = '') {
     if (typeof data === 'string')
         return utf8ToBytes(data);
     return utils_abytes(data, undefined, errorTitle);
 }
-/** Copies several Uint8Arrays into one. */
 function utils_concatBytes(...arrays) {
     let sum = 0;
     for (let i = 0; i < arrays.length; i++) {
@@ -229,14 +185,12 @@ function utils_concatBytes(...arrays) {
     }
     return res;
 }
-/** Merges default options and passed options. */
 function utils_checkOpts(defaults, opts) {
     if (opts !== undefined && {}.toString.call(opts) !== '[object Object]')
         throw new Error('options must be object or undefined');
     const merged = Object.assign(defaults, opts);
     return merged;
 }
-/** Creates function with outputLen, blockLen, create properties from a class constructor. */
 function utils_createHasher(hashCons, info = {}) {
     const hashC = (msg, opts) => hashCons(opts).update(msg).digest();
     const tmp = hashCons(undefined);
@@ -246,25 +200,18 @@ function utils_createHasher(hashCons, info = {}) {
     Object.assign(hashC, info);
     return Object.freeze(hashC);
 }
-/** Cryptographically secure PRNG. Uses internal OS-level `crypto.getRandomValues`. */
 function utils_randomBytes(bytesLength = 32) {
     const cr = typeof globalThis === 'object' ? globalThis.crypto : null;
     if (typeof cr?.getRandomValues !== 'function')
         throw new Error('crypto.getRandomValues must be defined');
     return cr.getRandomValues(new Uint8Array(bytesLength));
 }
-/** Creates OID opts for NIST hashes, with prefix 06 09 60 86 48 01 65 03 04 02. */
 const utils_oidNist = (suffix) => ({
     oid: Uint8Array.from([0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, suffix]),
 });
 //# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/hmac.js
-/**
- * HMAC: RFC2104 message authentication code.
- * @module
- */
 
-/** Internal class for HMAC. */
 class _HMAC {
     oHash;
     iHash;
@@ -336,34 +283,12 @@ class _HMAC {
         this.iHash.destroy();
     }
 }
-/**
- * HMAC: RFC2104 message authentication code.
- * @param hash - function that would be used e.g. sha256
- * @param key - message key
- * @param message - message data
- * @example
- * import { hmac } from '@noble/hashes/hmac';
- * import { sha256 } from '@noble/hashes/sha2';
- * const mac1 = hmac(sha256, 'key', 'message');
- */
 const hmac_hmac = (hash, key, message) => new _HMAC(hash, key).update(message).digest();
 hmac_hmac.create = (hash, key) => new _HMAC(hash, key);
 //# sourceMappingURL=hmac.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/hkdf.js
-/**
- * HKDF (RFC 5869): extract + expand in one step.
- * See https://soatok.blog/2021/11/17/understanding-hkdf/.
- * @module
- */
 
 
-/**
- * HKDF-extract from spec. Less important part. `HKDF-Extract(IKM, salt) -> PRK`
- * Arguments position differs from spec (IKM is first one, since it is not optional)
- * @param hash - hash function that would be used (e.g. sha256)
- * @param ikm - input keying material, the initial key
- * @param salt - optional salt value (a non-secret random value)
- */
 function hkdf_extract(hash, ikm, salt) {
     ahash(hash);
     // NOTE: some libraries treat zero-length array as 'not provided';
@@ -375,13 +300,6 @@ function hkdf_extract(hash, ikm, salt) {
 }
 const HKDF_COUNTER = /* @__PURE__ */ Uint8Array.of(0);
 const EMPTY_BUFFER = /* @__PURE__ */ Uint8Array.of();
-/**
- * HKDF-expand from the spec. The most important part. `HKDF-Expand(PRK, info, L) -> OKM`
- * @param hash - hash function that would be used (e.g. sha256)
- * @param prk - a pseudorandom key of at least HashLen octets (usually, the output from the extract step)
- * @param info - optional context and application specific information (can be a zero-length string)
- * @param length - length of output keying material in bytes
- */
 function expand(hash, prk, info, length = 32) {
     ahash(hash);
     utils_anumber(length, 'length');
@@ -415,43 +333,16 @@ function expand(hash, prk, info, length = 32) {
     utils_clean(T, HKDF_COUNTER);
     return okm.slice(0, length);
 }
-/**
- * HKDF (RFC 5869): derive keys from an initial input.
- * Combines hkdf_extract + hkdf_expand in one step
- * @param hash - hash function that would be used (e.g. sha256)
- * @param ikm - input keying material, the initial key
- * @param salt - optional salt value (a non-secret random value)
- * @param info - optional context and application specific information (can be a zero-length string)
- * @param length - length of output keying material in bytes
- * @example
- * import { hkdf } from '@noble/hashes/hkdf';
- * import { sha256 } from '@noble/hashes/sha2';
- * import { randomBytes } from '@noble/hashes/utils';
- * const inputKey = randomBytes(32);
- * const salt = randomBytes(32);
- * const info = 'application-key';
- * const hk1 = hkdf(sha256, inputKey, salt, info, 32);
- */
 const hkdf = (hash, ikm, salt, info, length) => expand(hash, hkdf_extract(hash, ikm, salt), info, length);
 //# sourceMappingURL=hkdf.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/_md.js
-/**
- * Internal Merkle-Damgard hash utils.
- * @module
- */
 
-/** Choice: a ? b : c */
 function Chi(a, b, c) {
     return (a & b) ^ (~a & c);
 }
-/** Majority function, true if any two inputs is true. */
 function Maj(a, b, c) {
     return (a & b) ^ (a & c) ^ (b & c);
 }
-/**
- * Merkle-Damgard hash construction base class.
- * Could be used to create MD5, RIPEMD, SHA1, SHA2.
- */
 class HashMD {
     blockLen;
     outputLen;
@@ -559,35 +450,22 @@ class HashMD {
         return this._cloneInto();
     }
 }
-/**
- * Initial SHA-2 state: fractional parts of square roots of first 16 primes 2..53.
- * Check out `test/misc/sha2-gen-iv.js` for recomputation guide.
- */
-/** Initial SHA256 state. Bits 0..32 of frac part of sqrt of primes 2..19 */
 const SHA256_IV = /* @__PURE__ */ Uint32Array.from([
     0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19,
 ]);
-/** Initial SHA224 state. Bits 32..64 of frac part of sqrt of primes 23..53 */
 const SHA224_IV = /* @__PURE__ */ Uint32Array.from([
     0xc1059ed8, 0x367cd507, 0x3070dd17, 0xf70e5939, 0xffc00b31, 0x68581511, 0x64f98fa7, 0xbefa4fa4,
 ]);
-/** Initial SHA384 state. Bits 0..64 of frac part of sqrt of primes 23..53 */
 const SHA384_IV = /* @__PURE__ */ Uint32Array.from([
     0xcbbb9d5d, 0xc1059ed8, 0x629a292a, 0x367cd507, 0x9159015a, 0x3070dd17, 0x152fecd8, 0xf70e5939,
     0x67332667, 0xffc00b31, 0x8eb44a87, 0x68581511, 0xdb0c2e0d, 0x64f98fa7, 0x47b5481d, 0xbefa4fa4,
 ]);
-/** Initial SHA512 state. Bits 0..64 of frac part of sqrt of primes 2..19 */
 const SHA512_IV = /* @__PURE__ */ Uint32Array.from([
     0x6a09e667, 0xf3bcc908, 0xbb67ae85, 0x84caa73b, 0x3c6ef372, 0xfe94f82b, 0xa54ff53a, 0x5f1d36f1,
     0x510e527f, 0xade682d1, 0x9b05688c, 0x2b3e6c1f, 0x1f83d9ab, 0xfb41bd6b, 0x5be0cd19, 0x137e2179,
 ]);
 //# sourceMappingURL=_md.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/_u64.js
-/**
- * Internal helpers for u64. BigUint64Array is too slow as per 2025, so we implement it using Uint32Array.
- * @todo re-check https://issues.chromium.org/issues/42212588
- * @module
- */
 const U32_MASK64 = /* @__PURE__ */ BigInt(2 ** 32 - 1);
 const _32n = /* @__PURE__ */ BigInt(32);
 function fromBig(n, le = false) {
@@ -651,20 +529,9 @@ const u64 = {
 /* harmony default export */ var _u64 = ((/* unused pure expression or super */ null && (u64)));
 //# sourceMappingURL=_u64.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/sha2.js
-/**
- * SHA2 hash function. A.k.a. sha256, sha384, sha512, sha512_224, sha512_256.
- * SHA256 is the fastest hash implementable in JS, even faster than Blake3.
- * Check out [RFC 4634](https://www.rfc-editor.org/rfc/rfc4634) and
- * [FIPS 180-4](https://nvlpubs.nist.gov/nistpubs/FIPS/NIST.FIPS.180-4.pdf).
- * @module
- */
 
 
 
-/**
- * Round constants:
- * First 32 bits of fractional parts of the cube roots of the first 64 primes 2..311)
- */
 // prettier-ignore
 const SHA256_K = /* @__PURE__ */ Uint32Array.from([
     0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,
@@ -676,9 +543,7 @@ const SHA256_K = /* @__PURE__ */ Uint32Array.from([
     0x19a4c116, 0x1e376c08, 0x2748774c, 0x34b0bcb5, 0x391c0cb3, 0x4ed8aa4a, 0x5b9cca4f, 0x682e6ff3,
     0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2
 ]);
-/** Reusable temporary buffer. "W" comes straight from spec. */
 const SHA256_W = /* @__PURE__ */ new Uint32Array(64);
-/** Internal 32-byte base SHA2 hash class. */
 class SHA2_32B extends HashMD {
     constructor(outputLen) {
         super(64, outputLen, 8, false);
@@ -744,7 +609,6 @@ class SHA2_32B extends HashMD {
         utils_clean(this.buffer);
     }
 }
-/** Internal SHA2-256 hash class. */
 class _SHA256 extends SHA2_32B {
     // We cannot use array here since array allows indexing by variable
     // which means optimizer/compiler cannot use registers.
@@ -760,7 +624,6 @@ class _SHA256 extends SHA2_32B {
         super(32);
     }
 }
-/** Internal SHA2-224 hash class. */
 class _SHA224 extends SHA2_32B {
     A = SHA224_IV[0] | 0;
     B = SHA224_IV[1] | 0;
@@ -805,7 +668,6 @@ const SHA512_Kl = /* @__PURE__ */ (() => K512[1])();
 // Reusable temporary buffers
 const SHA512_W_H = /* @__PURE__ */ new Uint32Array(80);
 const SHA512_W_L = /* @__PURE__ */ new Uint32Array(80);
-/** Internal 64-byte base SHA2 hash class. */
 class SHA2_64B extends HashMD {
     constructor(outputLen) {
         super(128, outputLen, 16, false);
@@ -912,7 +774,6 @@ class SHA2_64B extends HashMD {
         this.set(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 }
-/** Internal SHA2-512 hash class. */
 class _SHA512 extends SHA2_64B {
     Ah = SHA512_IV[0] | 0;
     Al = SHA512_IV[1] | 0;
@@ -934,7 +795,6 @@ class _SHA512 extends SHA2_64B {
         super(64);
     }
 }
-/** Internal SHA2-384 hash class. */
 class _SHA384 extends SHA2_64B {
     Ah = SHA384_IV[0] | 0;
     Al = SHA384_IV[1] | 0;
@@ -956,23 +816,14 @@ class _SHA384 extends SHA2_64B {
         super(48);
     }
 }
-/**
- * Truncated SHA512/256 and SHA512/224.
- * SHA512_IV is XORed with 0xa5a5a5a5a5a5a5a5, then used as "intermediary" IV of SHA512/t.
- * Then t hashes string to produce result IV.
- * See `test/misc/sha2-gen-iv.js`.
- */
-/** SHA512/224 IV */
 const T224_IV = /* @__PURE__ */ Uint32Array.from([
     0x8c3d37c8, 0x19544da2, 0x73e19966, 0x89dcd4d6, 0x1dfab7ae, 0x32ff9c82, 0x679dd514, 0x582f9fcf,
     0x0f6d2b69, 0x7bd44da8, 0x77e36f73, 0x04c48942, 0x3f9d85a8, 0x6a1d36c8, 0x1112e6ad, 0x91d692a1,
 ]);
-/** SHA512/256 IV */
 const T256_IV = /* @__PURE__ */ Uint32Array.from([
     0x22312194, 0xfc2bf72c, 0x9f555fa3, 0xc84c64c2, 0x2393b86b, 0x6f53b151, 0x96387719, 0x5940eabd,
     0x96283ee2, 0xa88effe3, 0xbe5e1e25, 0x53863992, 0x2b0199fc, 0x2c85b8aa, 0x0eb72ddc, 0x81c52ca2,
 ]);
-/** Internal SHA2-512/224 hash class. */
 class _SHA512_224 extends SHA2_64B {
     Ah = T224_IV[0] | 0;
     Al = T224_IV[1] | 0;
@@ -994,7 +845,6 @@ class _SHA512_224 extends SHA2_64B {
         super(28);
     }
 }
-/** Internal SHA2-512/256 hash class. */
 class _SHA512_256 extends SHA2_64B {
     Ah = T256_IV[0] | 0;
     Al = T256_IV[1] | 0;
@@ -1016,45 +866,22 @@ class _SHA512_256 extends SHA2_64B {
         super(32);
     }
 }
-/**
- * SHA2-256 hash function from RFC 4634. In JS it's the fastest: even faster than Blake3. Some info:
- *
- * - Trying 2^128 hashes would get 50% chance of collision, using birthday attack.
- * - BTC network is doing 2^70 hashes/sec (2^95 hashes/year) as per 2025.
- * - Each sha256 hash is executing 2^18 bit operations.
- * - Good 2024 ASICs can do 200Th/sec with 3500 watts of power, corresponding to 2^36 hashes/joule.
- */
 const sha2_sha256 = /* @__PURE__ */ utils_createHasher(() => new _SHA256(), 
 /* @__PURE__ */ utils_oidNist(0x01));
-/** SHA2-224 hash function from RFC 4634 */
 const sha224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new _SHA224(), 
 /* @__PURE__ */ oidNist(0x04))));
-/** SHA2-512 hash function from RFC 4634. */
 const sha2_sha512 = /* @__PURE__ */ utils_createHasher(() => new _SHA512(), 
 /* @__PURE__ */ utils_oidNist(0x03));
-/** SHA2-384 hash function from RFC 4634. */
 const sha2_sha384 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new _SHA384(), 
 /* @__PURE__ */ oidNist(0x02))));
-/**
- * SHA2-512/256 "truncated" hash function, with improved resistance to length extension attacks.
- * See the paper on [truncated SHA512](https://eprint.iacr.org/2010/548.pdf).
- */
 const sha512_256 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new _SHA512_256(), 
 /* @__PURE__ */ oidNist(0x06))));
-/**
- * SHA2-512/224 "truncated" hash function, with improved resistance to length extension attacks.
- * See the paper on [truncated SHA512](https://eprint.iacr.org/2010/548.pdf).
- */
 const sha512_224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new _SHA512_224(), 
 /* @__PURE__ */ oidNist(0x05))));
 //# sourceMappingURL=sha2.js.map
 // EXTERNAL MODULE: ./node_modules/@scure/base/index.js
 var base = __webpack_require__(64929);
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/pbkdf2.js
-/**
- * PBKDF (RFC 2898). Can be used to create a key from password and salt.
- * @module
- */
 
 // prettier-ignore
 
@@ -1085,15 +912,6 @@ function pbkdf2Output(PRF, PRFSalt, DK, prfW, u) {
     utils_clean(u);
     return DK;
 }
-/**
- * PBKDF2-HMAC: RFC 2898 key derivation function
- * @param hash - hash function that would be used e.g. sha256
- * @param password - password from which a derived key is generated
- * @param salt - cryptographic salt
- * @param opts - {c, dkLen} where c is work factor and dkLen is output message size
- * @example
- * const key = pbkdf2(sha256, 'password', 'salt', { dkLen: 32, c: Math.pow(2, 18) });
- */
 function pbkdf2(hash, password, salt, opts) {
     const { c, dkLen, DK, PRF, PRFSalt } = pbkdf2Init(hash, password, salt, opts);
     let prfW; // Working copy
@@ -1118,11 +936,6 @@ function pbkdf2(hash, password, salt, opts) {
     }
     return pbkdf2Output(PRF, PRFSalt, DK, prfW, u);
 }
-/**
- * PBKDF2-HMAC: RFC 2898 key derivation function. Async version.
- * @example
- * await pbkdf2Async(sha256, 'password', 'salt', { dkLen: 32, c: 500_000 });
- */
 async function pbkdf2Async(hash, password, salt, opts) {
     const { c, dkLen, asyncTick, DK, PRF, PRFSalt } = pbkdf2Init(hash, password, salt, opts);
     let prfW; // Working copy
@@ -1149,10 +962,6 @@ async function pbkdf2Async(hash, password, salt, opts) {
 }
 //# sourceMappingURL=pbkdf2.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/hashes/scrypt.js
-/**
- * RFC 7914 Scrypt KDF. Can be used to create a key from password and salt.
- * @module
- */
 
 
 // prettier-ignore
@@ -1301,11 +1110,6 @@ function scryptOutput(password, dkLen, B, V, tmp) {
     utils_clean(B, V, tmp);
     return res;
 }
-/**
- * Scrypt KDF from RFC 7914. See {@link ScryptOpts}.
- * @example
- * scrypt('password', 'salt', { N: 2**18, r: 8, p: 1, dkLen: 32 });
- */
 function scrypt(password, salt, opts) {
     const { N, r, p, dkLen, blockSize32, V, B32, B, tmp, blockMixCb } = scryptInit(password, salt, opts);
     utils_swap32IfBE(B32);
@@ -1332,11 +1136,6 @@ function scrypt(password, salt, opts) {
     utils_swap32IfBE(B32);
     return scryptOutput(password, dkLen, B, V, tmp);
 }
-/**
- * Scrypt KDF from RFC 7914. Async version. See {@link ScryptOpts}.
- * @example
- * await scryptAsync('password', 'salt', { N: 2**18, r: 8, p: 1, dkLen: 32 });
- */
 async function scryptAsync(password, salt, opts) {
     const { N, r, p, dkLen, blockSize32, V, B32, B, tmp, blockMixCb, asyncTick } = scryptInit(password, salt, opts);
     swap32IfBE(B32);
@@ -1366,10 +1165,6 @@ async function scryptAsync(password, salt, opts) {
 }
 //# sourceMappingURL=scrypt.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/ciphers/utils.js
-/**
- * Utilities for hex, bytes, CSPRNG.
- * @module
- */
 /*! noble-ciphers - MIT License (c) 2023 Paul Miller (paulmillr.com) */
 function aarray(item, title, inner = () => { }) {
     if (!Array.isArray(item))
@@ -1378,17 +1173,6 @@ function aarray(item, title, inner = () => { }) {
         inner(item[i], `${title}[${i}]`);
     return item;
 }
-/**
- * Checks if something is Uint8Array. Be careful: nodejs Buffer will return true.
- * @param a - Value to inspect.
- * @returns `true` when the value is a Uint8Array view, including Node's `Buffer`.
- * @example
- * Guards a value before treating it as raw key material.
- *
- * ```ts
- * isBytes(new Uint8Array());
- * ```
- */
 function ciphers_utils_isBytes(a) {
     // Plain `instanceof Uint8Array` is too strict for some Buffer / proxy /
     // cross-realm cases. The fallback still requires a real ArrayBuffer view
@@ -1403,36 +1187,11 @@ function ciphers_utils_isBytes(a) {
 // Shared error-message prefix builder. Only called on throw paths, so assert
 // success paths never pay for the string concatenation.
 const atitle = (title) => (title ? `"${title}" ` : '');
-/**
- * Asserts something is boolean.
- * @param value - Value to validate.
- * @returns The validated boolean.
- * @throws On wrong argument types. {@link TypeError}
- * @example
- * Validates a boolean option before branching on it.
- *
- * ```ts
- * abool(true);
- * ```
- */
 function utils_abool(value, title = '') {
     if (typeof value !== 'boolean')
         throw new TypeError(atitle(title) + 'expected boolean, got type=' + typeof value);
     return value;
 }
-/**
- * Asserts something is a non-negative safe integer.
- * @param n - Value to validate.
- * @returns The validated number.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On wrong argument ranges or values. {@link RangeError}
- * @example
- * Validates a non-negative length or counter.
- *
- * ```ts
- * anumber(1);
- * ```
- */
 function ciphers_utils_anumber(n, title = '') {
     if (typeof n !== 'number')
         throw new TypeError(atitle(title) + 'expected number, got ' + typeof n);
@@ -1440,22 +1199,6 @@ function ciphers_utils_anumber(n, title = '') {
         throw new RangeError(atitle(title) + 'expected integer >= 0, got ' + n);
     return n;
 }
-/**
- * Asserts something is Uint8Array.
- * @param value - Value to validate.
- * @param length - Expected byte length.
- * @param title - Optional label used in error messages.
- * @returns The validated byte array.
- * On Node, `Buffer` is accepted too because it is a Uint8Array view.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On wrong argument lengths. {@link RangeError}
- * @example
- * Validates a fixed-length nonce or key buffer.
- *
- * ```ts
- * abytes(new Uint8Array([1, 2]), 2);
- * ```
- */
 function ciphers_utils_abytes(value, length, title = '') {
     // Success path first: this runs at the start of every update() / digestInto(), and the
     // common `abytes(data)` form must not pay for length handling it does not use.
@@ -1487,25 +1230,6 @@ const aobject = (value, label) => {
             : `"${label}" expected object, got ${value === null ? 'null' : 'type=' + typeof value}`);
 };
 const hasOwn = (o, k) => Object.prototype.hasOwnProperty.call(o, k);
-/**
- * Reads one known option key from a user options object.
- * Own properties (data or getters) win. A value inherited from exactly `Object.prototype` is
- * treated as absent, so prototype pollution is never consumed; any other inherited value
- * (`Object.create(defaults)`, class prototype getters, polluted intermediate prototypes) throws.
- * Prototypes themselves do not matter otherwise: class instances, null-prototype and
- * cross-realm objects are accepted.
- * @param opts - Options object, already checked to be an object.
- * @param key - Known option key.
- * @returns Own option value, or `undefined` when the key is absent.
- * @throws If the key is only inherited from a non-`Object.prototype` object. {@link TypeError}
- * @example
- * Read an own option and ignore a missing one.
- * ```ts
- * import { _getOwnOption } from '@noble/ciphers/utils.js';
- * _getOwnOption({ rounds: 8 }, 'rounds');
- * _getOwnOption({}, 'rounds');
- * ```
- */
 function _getOwnOption(opts, key) {
     if (hasOwn(opts, key))
         return opts[key];
@@ -1520,20 +1244,6 @@ function _getOwnOption(opts, key) {
     }
     return undefined;
 }
-/**
- * Asserts a hash- or MAC-like instance has not been destroyed or finished.
- * @param instance - Stateful instance to validate.
- * @param checkFinished - Whether to reject finished instances.
- * When `false`, only `destroyed` is checked.
- * @throws If `checkFinished` is not a boolean. {@link TypeError}
- * @throws If the hash instance has already been destroyed or finalized. {@link Error}
- * @example
- * Guards against calling `update()` or `digest()` on a finished hash.
- *
- * ```ts
- * aexists({ destroyed: false, finished: false });
- * ```
- */
 function ciphers_utils_aexists(instance, checkFinished = true) {
     // Runs on every update()/digestInto(); the flags are library-owned booleans, so only their
     // truthiness is checked - re-validating their type per call was pure hot-path overhead.
@@ -1545,21 +1255,6 @@ function ciphers_utils_aexists(instance, checkFinished = true) {
     if (checkFinished && instance.finished)
         throw new Error('digest() was already called');
 }
-/**
- * Asserts output is a sufficiently-sized byte array.
- * @param out - Output buffer to validate.
- * @param instance - Hash-like instance providing `outputLen`.
- * This is the relaxed `digestInto()`-style contract: output must be at least `outputLen`,
- * unlike one-shot cipher helpers elsewhere in the repo that often require exact lengths.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On wrong output buffer lengths. {@link RangeError}
- * @example
- * Verifies that a caller-provided output buffer is large enough.
- *
- * ```ts
- * aoutput(new Uint8Array(16), { outputLen: 16 });
- * ```
- */
 function ciphers_utils_aoutput(out, instance) {
     ciphers_utils_abytes(out, undefined, 'output');
     // `outputLen` is a library-owned readonly number; the negated comparison keeps failing fast
@@ -1569,151 +1264,41 @@ function ciphers_utils_aoutput(out, instance) {
         throw new RangeError('"output" expected length >= ' + min);
     }
 }
-/**
- * Asserts output is a sufficiently-sized, 4-byte-aligned byte array.
- * {@link aoutput} plus an {@link isAligned32} check, for `digestInto()` paths
- * that write through zero-allocation `u32` word views.
- * @param out - Output buffer to validate.
- * @param instance - Hash-like instance providing `outputLen`.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On wrong output buffer lengths. {@link RangeError}
- * @throws On wrong output buffer alignment. {@link Error}
- * @example
- * Verifies that a caller-provided output buffer is large enough and aligned.
- *
- * ```ts
- * aoutput32(new Uint8Array(16), { outputLen: 16 });
- * ```
- */
 function aoutput32(out, instance) {
     ciphers_utils_aoutput(out, instance);
     if (!utils_isAligned32(out))
         throw new Error('invalid output, must be aligned');
 }
-/**
- * Casts a typed-array view to Uint8Array.
- * @param arr - Typed-array view to reinterpret.
- * @returns Uint8Array view over the same bytes.
- * @example
- * Views 32-bit words as raw bytes without copying.
- *
- * ```ts
- * u8(new Uint32Array([1]));
- * ```
- */
 function utils_u8(arr) {
     return new Uint8Array(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-/**
- * Casts a typed-array view to Uint32Array.
- * @param arr - Typed-array view to reinterpret.
- * @returns Uint32Array view over the same bytes. Callers are expected to provide a
- * 4-byte-aligned offset; trailing `1..3` bytes are silently dropped.
- * @example
- * Views a byte buffer as 32-bit words for block processing.
- *
- * ```ts
- * u32(new Uint8Array(4));
- * ```
- */
 function ciphers_utils_u32(arr) {
     return new Uint32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
 }
-/**
- * Zeroizes typed arrays in place.
- * Warning: JS provides no guarantees.
- * @param arrays - Arrays to wipe.
- * @example
- * Wipes a temporary key buffer after use.
- *
- * ```ts
- * const bytes = new Uint8Array([1]);
- * clean(bytes);
- * ```
- */
 function ciphers_utils_clean(...arrays) {
     for (let i = 0; i < arrays.length; i++) {
         arrays[i].fill(0);
     }
 }
-/**
- * Creates a DataView for byte-level manipulation.
- * @param arr - Typed-array view to wrap.
- * @returns DataView over the same bytes.
- * @example
- * Creates an endian-aware view for length encoding.
- *
- * ```ts
- * createView(new Uint8Array(4));
- * ```
- */
 function ciphers_utils_createView(arr) {
     return new DataView(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-/**
- * Whether the current platform is little-endian.
- * Most are; some IBM systems are not.
- */
 const ciphers_utils_isLE = /* @__PURE__ */ (() => new Uint8Array(new Uint32Array([0x11223344]).buffer)[0] === 0x44)();
-/**
- * Reverses byte order of one 32-bit word.
- * @param word - Unsigned 32-bit word to swap.
- * @returns The same word with bytes reversed.
- * @example
- * Swaps a big-endian word into little-endian byte order.
- *
- * ```ts
- * byteSwap(0x11223344);
- * ```
- */
 function utils_byteSwap(word) {
     return (((word << 24) & 0xff000000) |
         ((word << 8) & 0xff0000) |
         ((word >>> 8) & 0xff00) |
         ((word >>> 24) & 0xff));
 }
-/**
- * Normalizes one 32-bit word to the little-endian representation expected by cipher cores.
- * @param n - Unsigned 32-bit word to normalize.
- * @returns Little-endian normalized word on big-endian hosts, else the input word unchanged.
- * @example
- * Normalizes a host-endian word before passing it into an ARX/AES core.
- *
- * ```ts
- * swap8IfBE(0x11223344);
- * ```
- */
 const utils_swap8IfBE = (/* unused pure expression or super */ null && (ciphers_utils_isLE
     ? (n) => n
     : (n) => utils_byteSwap(n) >>> 0));
-/**
- * Byte-swaps every word of a Uint32Array in place.
- * @param arr - Uint32Array whose words should be swapped.
- * @returns The same array after in-place byte swapping.
- * @example
- * Swaps every 32-bit word in a word-view buffer.
- *
- * ```ts
- * byteSwap32(new Uint32Array([0x11223344]));
- * ```
- */
 function utils_byteSwap32(arr) {
     for (let i = 0; i < arr.length; i++) {
         arr[i] = utils_byteSwap(arr[i]);
     }
     return arr;
 }
-/**
- * Normalizes a Uint32Array view to the little-endian representation expected by cipher cores.
- * @param u - Word view to normalize in place.
- * @returns Little-endian normalized word view.
- * @example
- * Normalizes a word-view buffer before block processing.
- *
- * ```ts
- * swap32IfBE(new Uint32Array([0x11223344]));
- * ```
- */
 const ciphers_utils_swap32IfBE = ciphers_utils_isLE
     ? (u) => u
     : utils_byteSwap32;
@@ -1724,18 +1309,6 @@ const utils_hasHexBuiltin = /* @__PURE__ */ (/* unused pure expression or super 
 typeof Uint8Array.from([]).toHex === 'function' && typeof Uint8Array.fromHex === 'function')()));
 // Array where index 0xf0 (240) is mapped to string 'f0'
 const utils_hexes = /* @__PURE__ */ Array.from({ length: 256 }, (_, i) => i.toString(16).padStart(2, '0'));
-/**
- * Convert byte array to hex string. Uses built-in function, when available.
- * @param bytes - Bytes to encode.
- * @returns Lowercase hexadecimal string.
- * @throws On wrong argument types. {@link TypeError}
- * @example
- * Formats ciphertext bytes for logs or test vectors.
- *
- * ```ts
- * bytesToHex(Uint8Array.from([0xca, 0xfe, 0x01, 0x23])); // 'cafe0123'
- * ```
- */
 function utils_bytesToHex(bytes) {
     ciphers_utils_abytes(bytes);
     // @ts-ignore
@@ -1764,18 +1337,6 @@ function utils_asciiToBase16(ch) {
             : ch >= 97 && ch <= 102 ? ch - (97 - 10) // 'b' => 98-(97-10)
                 : undefined;
 }
-/**
- * Convert hex string to byte array. Uses built-in function, when available.
- * @param hex - hexadecimal string to decode
- * @returns Decoded bytes.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On wrong argument ranges or values. {@link RangeError}
- * @example
- * Decode lowercase hexadecimal into bytes.
- * ```ts
- * hexToBytes('cafe0123'); // Uint8Array.from([0xca, 0xfe, 0x01, 0x23])
- * ```
- */
 function utils_hexToBytes(hex) {
     if (typeof hex !== 'string')
         throw new TypeError('hex string expected, got ' + typeof hex);
@@ -1807,18 +1368,6 @@ function utils_hexToBytes(hex) {
 }
 const _0n = /* @__PURE__ */ (/* unused pure expression or super */ null && (BigInt(0)));
 // Used in ff1, via bytesToNumberBE
-/**
- * Converts a big-endian hex string into bigint.
- * @param hex - Hexadecimal string without `0x`.
- * @returns Parsed bigint value. The empty string is treated as `0n`.
- * @throws On wrong argument types. {@link TypeError}
- * @example
- * Parses a big-endian field element or counter from hex.
- *
- * ```ts
- * hexToNumber('ff');
- * ```
- */
 function hexToNumber(hex) {
     if (typeof hex !== 'string')
         throw new TypeError('hex string expected, got ' + typeof hex);
@@ -1828,27 +1377,9 @@ function hexToNumber(hex) {
 }
 // Used in ff1
 // BE: Big Endian, LE: Little Endian
-/**
- * Converts big-endian bytes into bigint.
- * @param bytes - Big-endian bytes.
- * @returns Parsed bigint value. Empty input is treated as `0n`.
- * @throws On invalid byte input passed to the internal hex conversion. {@link TypeError}
- * @example
- * Reads a big-endian integer from serialized bytes.
- *
- * ```ts
- * bytesToNumberBE(new Uint8Array([1, 0]));
- * ```
- */
 function utils_bytesToNumberBE(bytes) {
     return hexToNumber(utils_bytesToHex(bytes));
 }
-/**
- * Validates that a value is a non-negative bigint or safe integer.
- * @param n - Value to validate.
- * @returns The same validated value.
- * @throws On wrong argument ranges or values. {@link RangeError}
- */
 function abignumber(n) {
     if (typeof n === 'bigint') {
         if (!(_0n <= n))
@@ -1859,22 +1390,6 @@ function abignumber(n) {
     return n;
 }
 // Used in ff1
-/**
- * Converts a number into big-endian bytes of fixed length.
- * @param n - Number to encode.
- * @param len - Output length in bytes. Must be greater than zero.
- * @returns Big-endian bytes padded to `len`.
- * Negative values, `len = 0`, and values that do not fit are rejected before
- * downstream hex parsing.
- * @throws On wrong argument ranges or values. {@link RangeError}
- * @throws If a documented runtime validation or state check fails. {@link Error}
- * @example
- * Encodes a counter as fixed-width big-endian bytes.
- *
- * ```ts
- * numberToBytesBE(1, 2);
- * ```
- */
 function numberToBytesBE(n, len) {
     ciphers_utils_anumber(len);
     if (len === 0)
@@ -1887,51 +1402,14 @@ function numberToBytesBE(n, len) {
         throw new RangeError('number is too large');
     return utils_hexToBytes(hex.padStart(expectedLen, '0'));
 }
-/**
- * Converts string to bytes using UTF8 encoding.
- * @param str - String to encode.
- * @returns UTF-8 bytes in a detached fresh Uint8Array copy.
- * @throws On wrong argument types. {@link TypeError}
- * @example
- * Encodes application text before encryption or MACing.
- *
- * ```ts
- * utf8ToBytes('abc'); // new Uint8Array([97, 98, 99])
- * ```
- */
 function utils_utf8ToBytes(str) {
     if (typeof str !== 'string')
         throw new TypeError('string expected');
     return new Uint8Array(new TextEncoder().encode(str)); // {@link https://bugzil.la/1681809 | Firefox bug 1681809}
 }
-/**
- * Converts bytes to string using UTF8 encoding.
- * @param bytes - UTF-8 bytes.
- * @returns Decoded string. Input validation is delegated to `TextDecoder`, and malformed
- * UTF-8 is replacement-decoded instead of rejected.
- * @example
- * Decodes UTF-8 plaintext back into a string.
- *
- * ```ts
- * bytesToUtf8(new Uint8Array([97, 98, 99])); // 'abc'
- * ```
- */
 function bytesToUtf8(bytes) {
     return new TextDecoder().decode(bytes);
 }
-/**
- * Checks if two U8A use same underlying buffer and overlaps.
- * This is invalid and can corrupt data.
- * @param a - First byte view.
- * @param b - Second byte view.
- * @returns `true` when the views overlap in memory.
- * @example
- * Detects whether two slices alias the same backing buffer.
- *
- * ```ts
- * overlapBytes(new Uint8Array(4), new Uint8Array(4));
- * ```
- */
 function utils_overlapBytes(a, b) {
     // Zero-length views cannot overwrite anything, even if their offset sits inside another range.
     if (!a.byteLength || !b.byteLength)
@@ -1941,38 +1419,12 @@ function utils_overlapBytes(a, b) {
         b.byteOffset < a.byteOffset + a.byteLength // b starts before a end
     );
 }
-/**
- * If input and output overlap and input starts before output, we will overwrite end of input before
- * we start processing it, so this is not supported by forward-processing ciphers.
- * @param input - Input bytes.
- * @param output - Output bytes.
- * @throws If the output view would overwrite unread input bytes. {@link RangeError}
- * @example
- * Rejects an in-place layout that would overwrite unread input bytes.
- *
- * ```ts
- * const buffer = new Uint8Array(8);
- * complexOverlapBytes(buffer.subarray(0, 4), buffer.subarray(2, 6));
- * ```
- */
 function utils_complexOverlapBytes(input, output) {
     // This is very cursed. It works somehow, but I'm completely unsure,
     // reasoning about overlapping aligned windows is very hard.
     if (utils_overlapBytes(input, output) && input.byteOffset < output.byteOffset)
         throw new RangeError('complex overlap of input and output is not supported');
 }
-/**
- * Copies several Uint8Arrays into one.
- * @param arrays - Byte arrays to concatenate.
- * @returns Combined byte array.
- * @throws On wrong argument types inside the byte-array list. {@link TypeError}
- * @example
- * Builds a `nonce || ciphertext` style buffer.
- *
- * ```ts
- * concatBytes(new Uint8Array([1]), new Uint8Array([2]));
- * ```
- */
 function ciphers_utils_concatBytes(...arrays) {
     let sum = 0;
     for (let i = 0; i < arrays.length; i++) {
@@ -1988,26 +1440,6 @@ function ciphers_utils_concatBytes(...arrays) {
     }
     return res;
 }
-/**
- * Merges user options into defaults.
- * @param defaults - Default option values.
- * @param opts - User-provided overrides.
- * @returns Combined options object.
- * `defaults` is a library-owned mutable object; user-provided `opts` only need to be
- * object-shaped, since "plain object" checks reject valid proxy/cross-realm containers.
- * The merge mutates `defaults` in place and returns the same object, so direct callers
- * should pass a fresh defaults object unless they intentionally want shared state updated.
- * Every key of `defaults` is read with {@link _getOwnOption}; callers must list all known option
- * keys in `defaults` (with an `undefined` value for options without a default).
- * @throws If options are missing or not an object, contain an own `__proto__` key, or a known
- * option is inherited from a prototype other than `Object.prototype`. {@link TypeError}
- * @example
- * Applies user overrides to the default cipher options.
- *
- * ```ts
- * checkOpts({ rounds: 20 }, { rounds: 8 });
- * ```
- */
 function ciphers_utils_checkOpts(defaults, opts) {
     aobject(defaults, 'defaults');
     aobject(opts, 'opts');
@@ -2031,18 +1463,6 @@ function ciphers_utils_checkOpts(defaults, opts) {
             merged[k] = opts[k];
     return merged;
 }
-/**
- * Compares two byte arrays in kinda constant time once lengths already match.
- * @param a - First byte array.
- * @param b - Second byte array.
- * @returns `true` when the arrays contain the same bytes. Different lengths still return early.
- * @example
- * Compares an expected authentication tag with the received one.
- *
- * ```ts
- * equalBytes(new Uint8Array([1]), new Uint8Array([1]));
- * ```
- */
 function utils_equalBytes(a, b) {
     a = ciphers_utils_abytes(a);
     b = ciphers_utils_abytes(b);
@@ -2053,15 +1473,6 @@ function utils_equalBytes(a, b) {
         diff |= a[i] ^ b[i];
     return diff === 0;
 }
-/**
- * Wraps a keyed MAC constructor into a one-shot helper with `.create()`.
- * @param keyLen - Valid probe-key length used to read static metadata once.
- * The probe key is only used for `outputLen` / `blockLen`, so callers with several valid key sizes
- * can pass any representative size as long as those values stay fixed.
- * @param macCons - Keyed MAC constructor or factory.
- * @param fromMsg - Optional adapter that derives extra constructor args from the one-shot message.
- * @returns Callable MAC helper with `.create()`.
- */
 function utils_wrapMacConstructor(keyLen, macCons, fromMsg) {
     const mac = macCons;
     const getArgs = (fromMsg || (() => []));
@@ -2074,20 +1485,6 @@ function utils_wrapMacConstructor(keyLen, macCons, fromMsg) {
     macC.create = (key, ...args) => mac(key, ...args);
     return macC;
 }
-/**
- * Rejects byte arguments that a cipher constructor would otherwise leave unauthenticated.
- * @param args - Constructor arguments to inspect.
- * @param withAAD - Whether the constructor accepts a single AAD argument.
- * @param start - Index of the first unused argument.
- * @throws If any unused argument is a byte array. {@link TypeError}
- * @example
- * Check for unexpected AAD after the nonce of a stream cipher.
- * ```ts
- * import { _checkExtraAAD } from '@noble/ciphers/utils.js';
- * const nonce = new Uint8Array(12);
- * _checkExtraAAD([nonce], false, 1);
- * ```
- */
 function utils_checkExtraAAD(args, withAAD, start = 0) {
     for (let i = start; i < args.length; i++) {
         if (ciphers_utils_isBytes(args[i]))
@@ -2101,18 +1498,6 @@ function _consumeEncryption(consumed) {
     Object.defineProperty(error, 'code', { value: 'ERR_CIPHER_ENCRYPT_TWICE' });
     throw error;
 }
-/**
- * Wraps a cipher: validates args, ensures encrypt() can only be called once.
- * Used internally by the exported cipher constructors.
- * Output-buffer support is inferred from the wrapped `encrypt` / `decrypt`
- * arity (`fn.length === 2`), so wrapped output-capable methods must use a normal
- * second parameter, not a default/rest parameter. AAD support is explicit in
- * `params.withAAD`; optional AAD starts after the nonce slot when one is present.
- * @__NO_SIDE_EFFECTS__
- * @param params - Static cipher metadata. See {@link CipherParams}.
- * @param constructor - Cipher constructor.
- * @returns Wrapped constructor with validation.
- */
 const wrapCipher = (params, constructor) => {
     function wrappedCipher(key, ...args) {
         // Validate key
@@ -2166,23 +1551,6 @@ const wrapCipher = (params, constructor) => {
     Object.assign(wrappedCipher, params);
     return wrappedCipher;
 };
-/**
- * By default, returns u8a of length.
- * When out is available, it checks it for validity and uses it.
- * @param expectedLength - Required output length.
- * @param out - Optional destination buffer.
- * @param onlyAligned - Whether `out` must be 4-byte aligned.
- * @returns Output buffer ready for writing.
- * @throws On wrong argument types. {@link TypeError}
- * @throws If the provided output buffer has the wrong size. {@link RangeError}
- * @throws If the provided output buffer has the wrong alignment. {@link Error}
- * @example
- * Reuses a caller-provided output buffer when lengths match.
- *
- * ```ts
- * getOutput(16, new Uint8Array(16));
- * ```
- */
 function utils_getOutput(expectedLength, out, onlyAligned = true) {
     ciphers_utils_anumber(expectedLength, 'expectedLength');
     utils_abool(onlyAligned, 'onlyAligned');
@@ -2194,24 +1562,6 @@ function utils_getOutput(expectedLength, out, onlyAligned = true) {
         throw new Error('invalid output, must be aligned');
     return out;
 }
-/**
- * Encodes data and AAD lengths into a 16-byte buffer.
- * @param dataLength - Data length. Units are caller-defined: GCM passes bit
- * lengths, ChaCha20-Poly1305 passes byte lengths \u2014 the helper writes the raw values.
- * @param aadLength - AAD length, same unit convention as `dataLength`.
- * The serialized block is still `aadLength || dataLength`, matching GCM/Poly1305
- * conventions even though the helper parameter order is `(dataLength, aadLength)`.
- * @param isLE - Whether to encode lengths as little-endian.
- * @returns 16-byte length block.
- * @throws On wrong argument types passed to the endian validator. {@link TypeError}
- * @throws On wrong argument ranges or values. {@link RangeError}
- * @example
- * Builds the length block appended by GCM and Poly1305.
- *
- * ```ts
- * u64Lengths(16, 8, true);
- * ```
- */
 function u64Lengths(dataLength, aadLength, isLE) {
     // Reject coercible non-number lengths like '10' and true before encoding.
     ciphers_utils_anumber(dataLength);
@@ -2237,32 +1587,9 @@ function u64Lengths(dataLength, aadLength, isLE) {
     }
     return num;
 }
-/**
- * Checks whether a byte array is aligned to a 4-byte offset.
- * @param bytes - Byte array to inspect.
- * @returns `true` when the view is 4-byte aligned.
- * @example
- * Checks whether a buffer can be safely viewed as Uint32Array.
- *
- * ```ts
- * isAligned32(new Uint8Array(4));
- * ```
- */
 function utils_isAligned32(bytes) {
     return bytes.byteOffset % 4 === 0;
 }
-/**
- * Copies bytes into a new Uint8Array.
- * @param bytes - Bytes to copy.
- * @returns Copied byte array.
- * @throws On wrong argument types. {@link TypeError}
- * @example
- * Copies input into an aligned Uint8Array before block processing.
- *
- * ```ts
- * copyBytes(new Uint8Array([1, 2]));
- * ```
- */
 function utils_copyBytes(bytes) {
     // Validate strictly and copy via `new Uint8Array(len)` + `.set(...)` so callers get a fresh
     // `ArrayBuffer`-backed Uint8Array (including for Node `Buffer`) without `Uint8Array.from` overhead.
@@ -2271,22 +1598,6 @@ function utils_copyBytes(bytes) {
     res.set(bytes);
     return res;
 }
-/**
- * Cryptographically secure PRNG backed by `crypto.getRandomValues`.
- * @param bytesLength - number of random bytes to generate
- * @returns Random bytes.
- * The platform `getRandomValues()` implementation still defines any
- * single-call length cap, and this helper rejects oversize requests
- * with a stable library `RangeError` instead of host-specific errors.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On wrong argument ranges or values. {@link RangeError}
- * @throws If the current runtime does not provide `crypto.getRandomValues`. {@link Error}
- * @example
- * Generate a fresh random key or nonce.
- * ```ts
- * const key = randomBytes(16);
- * ```
- */
 function ciphers_utils_randomBytes(bytesLength = 32) {
     // Match the repo's other length-taking helpers instead of relying on Uint8Array coercion.
     ciphers_utils_anumber(bytesLength, 'bytesLength');
@@ -2302,36 +1613,6 @@ function ciphers_utils_randomBytes(bytesLength = 32) {
         throw new RangeError(`"bytesLength" expected <= 65536, got ${bytesLength}`);
     return cr.getRandomValues(new Uint8Array(bytesLength));
 }
-/**
- * Uses CSPRNG for nonce, nonce injected in ciphertext.
- * For `encrypt`, a `nonceBytes`-length buffer is fetched from CSPRNG and
- * prepended to encrypted ciphertext. For `decrypt`, first `nonceBytes` of ciphertext
- * are treated as nonce. The wrapper always allocates a fresh `nonce || ciphertext`
- * buffer on encrypt and intentionally does not support caller-provided destination buffers.
- * Too-short decrypt inputs are split into short/empty nonce views and then delegated
- * to the wrapped cipher instead of being rejected here first.
- *
- * NOTE: Under the same key, using random nonces (e.g. `managedNonce`) with AES-GCM and ChaCha
- * should be limited to `2**23` (8M) messages to get a collision chance of
- * `2**-50`. Stretching to `2**32` (4B) messages would raise that chance to
- * `2**-33`, still negligible but creeping up.
- * @param fn - Cipher constructor that expects a nonce.
- * @param randomBytes_ - Random-byte source used for nonce generation.
- * @returns Cipher constructor that prepends the nonce to ciphertext.
- * @throws On wrong argument types. {@link TypeError}
- * @throws On invalid nonce lengths observed at wrapper construction or use. {@link RangeError}
- * @example
- * Prepends a fresh random nonce to every ciphertext.
- *
- * ```ts
- * import { gcm } from '@noble/ciphers/aes.js';
- * import { managedNonce, randomBytes } from '@noble/ciphers/utils.js';
- * const wrapped = managedNonce(gcm);
- * const key = randomBytes(16);
- * const ciphertext = wrapped(key).encrypt(new Uint8Array([1, 2, 3]));
- * wrapped(key).decrypt(ciphertext);
- * ```
- */
 function managedNonce(fn, randomBytes_ = ciphers_utils_randomBytes) {
     if (typeof fn !== 'function')
         throw new TypeError('"fn" expected cipher constructor, got type=' + typeof fn);
@@ -2384,46 +1665,6 @@ function managedNonce(fn, randomBytes_ = ciphers_utils_randomBytes) {
 }
 
 ;// CONCATENATED MODULE: ./node_modules/@noble/ciphers/_arx.js
-/**
- * Basic utils for ARX (add-rotate-xor) salsa and chacha ciphers.
-
-RFC8439 requires multi-step cipher stream, where
-authKey starts with counter: 0, actual msg with counter: 1.
-
-For this, we need a way to re-use nonce / counter:
-
-    const counter = new Uint8Array(4);
-    chacha(..., counter, ...); // counter is now 1
-    chacha(..., counter, ...); // counter is now 2
-
-This is complicated:
-
-- 32-bit counters are enough, no need for 64-bit: max ArrayBuffer size in JS is 4GB
-- Original papers don't allow mutating counters
-- Counter overflow is undefined [^1]
-- Idea A: allow providing (nonce | counter) instead of just nonce, re-use it
-- Caveat: Cannot be re-used through all cases:
-- * chacha has (counter | nonce)
-- * xchacha has (nonce16 | counter | nonce16)
-- Idea B: separate nonce / counter and provide separate API for counter re-use
-- Caveat: there are different counter sizes depending on an algorithm.
-- salsa & chacha also differ in structures of key & sigma:
-  salsa20:      s[0] | k(4) | s[1] | nonce(2) | cnt(2) | s[2] | k(4) | s[3]
-  chacha:       s(4) | k(8) | cnt(1) | nonce(3)
-  chacha20orig: s(4) | k(8) | cnt(2) | nonce(2)
-- Idea C: helper method such as `setSalsaState(key, nonce, sigma, data)`
-- Caveat: we can't re-use counter array
-
-xchacha uses the subkey and remaining 8 byte nonce with ChaCha20 as normal
-(prefixed by 4 NUL bytes, since RFC8439 specifies a 12-byte nonce).
-Counter overflow is undefined; see {@link https://mailarchive.ietf.org/arch/msg/cfrg/gsOnTJzcbgG6OqD8Sc0GO5aR_tU/ | the CFRG thread}.
-Current noble policy is strict non-wrap for the shared 32-bit counter path:
-exported ARX ciphers reject initial `0xffffffff` and stop before any implicit
-wrap back to zero.
-See {@link https://datatracker.ietf.org/doc/html/draft-irtf-cfrg-xchacha#appendix-A.2 | the XChaCha appendix} for the extended-nonce construction.
-
- * @module
- */
 
 // RFC 8439 \u00a72.3 / RFC 7539 \u00a72.3 only define the 256-bit-key constants; this 16-byte sigma
 // (`expand 16-byte k`) is kept for legacy allowShortKeys Salsa/ChaCha variants.
@@ -2431,17 +1672,6 @@ const sigma16_32 = /* @__PURE__ */ (/* unused pure expression or super */ null &
 // RFC 8439 \u00a72.3 / RFC 7539 \u00a72.3 define words 0-3 as
 // `0x61707865 0x3320646e 0x79622d32 0x6b206574`, i.e. `expand 32-byte k`.
 const sigma32_32 = /* @__PURE__ */ (/* unused pure expression or super */ null && (Uint32Array.of(0x61707865, 0x3320646e, 0x79622d32, 0x6b206574)));
-/**
- * Rotates a 32-bit word left.
- * @param a - Input word.
- * @param b - Rotation count in bits.
- * @returns Rotated 32-bit word.
- * @example
- * Moves the top byte of `0x12345678` into the low byte position.
- * ```ts
- * rotl(0x12345678, 8);
- * ```
- */
 function _arx_rotl(a, b) {
     return (a << b) | (a >>> (32 - b));
 }
@@ -2500,10 +1730,6 @@ function runCipher(core, sigma, key, nonce, data, output, counter, rounds) {
         pos += take;
     }
 }
-/**
- * Internal cipher factory with positional parameters for built-in Salsa/ChaCha variants,
- * avoiding `checkOpts` overhead when options are static internal literals.
- */
 function _arx_createCipher(core, allowShortKeys = false, extendNonceFn, counterLength = 8, counterRight = false, rounds = 20) {
     return (key, nonce, data, output, counter = 0) => {
         abytes(key, undefined, 'key');
@@ -2596,14 +1822,6 @@ function _arx_createCipher(core, allowShortKeys = false, extendNonceFn, counterL
         }
     };
 }
-/**
- * Creates an ARX stream cipher from a 32-bit core permutation.
- * Used internally to build the exported Salsa and ChaCha stream ciphers.
- * @param core - Core function that fills one keystream block.
- * @param opts - Cipher layout and nonce-extension options. See {@link CipherOpts}.
- * @returns Stream cipher function over byte arrays.
- * @throws If the core callback, key size, counter, or output sizing is invalid. {@link Error}
- */
 function createCipher(core, opts) {
     // Explicit `undefined` means default; any other non-boolean / non-number value is rejected below.
     // Every known key is listed so checkOpts reads it as an own option and never falls back to a
@@ -2625,22 +1843,6 @@ function createCipher(core, opts) {
     abool(allowShortKeys);
     return _arx_createCipher(core, allowShortKeys, extendNonceFn, counterLength, counterRight, rounds);
 }
-/**
- * Allocates or validates output before an ARX AEAD writes to it.
- * @param length - Required workspace length, including any scratch prefix.
- * @param output - Optional caller-owned destination.
- * @param key - Key used by the stream cipher.
- * @param nonce - Nonce used by the stream cipher.
- * @param AAD - Associated data when authentication reads it after the first write.
- * @returns The workspace for this operation.
- * @throws If the destination overlaps an input still in use. {@link RangeError}
- * @example
- * Allocate space for a 16-byte ciphertext and a 16-byte tag.
- * ```ts
- * import { _getPoly1305Output } from '@noble/ciphers/_arx.js';
- * const out = _getPoly1305Output(32, undefined, new Uint8Array(32), new Uint8Array(12));
- * ```
- */
 function _arx_getPoly1305Output(length, output, key, nonce, AAD) {
     const out = utils_getOutput(length, output, false);
     if (output && (utils_overlapBytes(out, key) || utils_overlapBytes(out, nonce)))
@@ -2649,7 +1851,6 @@ function _arx_getPoly1305Output(length, output, key, nonce, AAD) {
         throw new RangeError('output overlapping AAD is not supported');
     return out;
 }
-/** Internal class which wraps chacha20 or chacha8 to create CSPRNG. */
 class _XorStreamPRG {
     blockLen;
     keyLen;
@@ -2768,25 +1969,6 @@ class _XorStreamPRG {
         this.destroyed = true;
     }
 }
-/**
- * Creates a PRG constructor from a stream cipher.
- * @param cipher - Stream cipher used to fill output blocks.
- * @param blockLen - Keystream block length in bytes.
- * @param keyLen - Internal key length in bytes.
- * @param nonceLen - Internal nonce length in bytes.
- * @returns PRG factory for seeded concrete `_XorStreamPRG` instances.
- * @example
- * Builds a PRG from XChaCha20 and reads bytes from a randomly seeded instance.
- * ```ts
- * import { xchacha20 } from '@noble/ciphers/chacha.js';
- * import { createPRG } from '@noble/ciphers/_arx.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const seed = randomBytes(32);
- * const init = createPRG(xchacha20, 64, 32, 24);
- * const prg = init(seed);
- * prg.randomBytes(8);
- * ```
- */
 const _arx_createPRG = (cipher, blockLen, keyLen, nonceLen) => {
     anumber(blockLen, 'blockLen');
     anumber(keyLen, 'keyLen');
@@ -2795,26 +1977,6 @@ const _arx_createPRG = (cipher, blockLen, keyLen, nonceLen) => {
 };
 
 ;// CONCATENATED MODULE: ./node_modules/@noble/ciphers/_poly1305.js
-/**
- * Poly1305 ({@link https://cr.yp.to/mac/poly1305-20050329.pdf | PDF},
- * {@link https://en.wikipedia.org/wiki/Poly1305 | wiki})
- * is a fast and parallel secret-key message-authentication code suitable for
- * a wide variety of applications. It was standardized in
- * {@link https://www.rfc-editor.org/rfc/rfc8439 | RFC 8439} and is now used in TLS 1.3.
- *
- * Polynomial MACs are not perfect for every situation:
- * they lack Random Key Robustness: the MAC can be forged, and can't be used in PAKE schemes.
- * See {@link https://keymaterial.net/2020/09/07/invisible-salamanders-in-aes-gcm-siv/ | the invisible salamanders attack writeup}.
- * To combat invisible salamanders, `hash(key)` can be included in ciphertext,
- * however, this would violate ciphertext indistinguishability:
- * an attacker would know which key was used - so `HKDF(key, i)`
- * could be used instead.
- *
- * Check out the {@link https://cr.yp.to/mac.html | original website}.
- * Uses a 6x22-bit limb representation modulo 2^132 - 20 = 4(2^130 - 5) with lazy 2-way
- * (r, r^2) accumulation so all intermediate products stay exact in IEEE-754 float64 (< 2^53).
- * @module
- */
 // prettier-ignore
 
 // A simple-loop reference version (`poly1305_small`) lives in
@@ -2855,10 +2017,6 @@ function polyCarryFold(st, off) {
 }
 // BEGIN generated Poly1305 6x22-bit field kernels
 // Generated by test/misc/unrolled-poly1305.js from RFC 8439. Do not edit by hand.
-/**
- * Computes `r^2 mod (2^130 - 5)` into `st[12..17]` from `r` in `st[6..11]`.
- * @param st - 18-element Float64Array holding `[h0..h5, r0..r5, r2_0..r2_5]`.
- */
 // prettier-ignore
 function _polyInitR2(st) {
     const r0 = st[6];
@@ -2880,12 +2038,6 @@ function _polyInitR2(st) {
     st[17] = r0 * r5 + r1 * r4 + r2 * r3 + r3 * r2 + r4 * r1 + r5 * r0;
     polyCarryFold(st, 12);
 }
-/**
- * Processes an even number of full 16-byte blocks in pairs using `(r, r^2)` modulo `2^132 - 20`.
- * @param st - 18-element Poly1305 state with `r^2` initialized in `st[12..17]`.
- * @param m32 - Little-endian 32-bit word view of full input blocks.
- * @param n32 - Number of 32-bit words to process (must be a multiple of 8).
- */
 // prettier-ignore
 function _polyBlocks2Way(st, m32, n32) {
     let h0 = st[0];
@@ -2971,15 +2123,6 @@ function _polyBlocks2Way(st, m32, n32) {
     st[4] = h4;
     st[5] = h5;
 }
-/**
- * Absorbs a single 16-byte block given as four little-endian 32-bit words.
- * @param st - Poly1305 state holding `[h0..h5, r0..r5, ...]`.
- * @param w0 - Word 0 (bytes 0..3).
- * @param w1 - Word 1 (bytes 4..7).
- * @param w2 - Word 2 (bytes 8..11).
- * @param w3 - Word 3 (bytes 12..15).
- * @param hibit - High bit (`0x40000` for full 16-byte blocks, `0` for padded final short block).
- */
 // prettier-ignore
 function _polyStep1(st, w0, w1, w2, w3, hibit = 0x40000) {
     const r0 = st[6];
@@ -3024,15 +2167,6 @@ function _polyStep1(st, w0, w1, w2, w3, hibit = 0x40000) {
     st[4] = (t4 & 0x3fffff) + (t3 >>> 22);
     st[5] = (t5 & 0x3fffff) + (t4 >>> 22);
 }
-/**
- * Clamps `r` per RFC 8439 \u00a72.5.1, resets accumulator `h = 0`, and optionally precomputes `r^2`.
- * @param st - 18-element Poly1305 state buffer.
- * @param k0 - Key word 0 (bytes 0..3).
- * @param k1 - Key word 1 (bytes 4..7).
- * @param k2 - Key word 2 (bytes 8..11).
- * @param k3 - Key word 3 (bytes 12..15).
- * @param wantR2 - Whether to precompute `r^2` immediately for 2-way block loops.
- */
 // prettier-ignore
 function _polyInitKey(st, k0, k1, k2, k3, wantR2) {
     k0 &= 0x0fffffff;
@@ -3049,14 +2183,6 @@ function _polyInitKey(st, k0, k1, k2, k3, wantR2) {
     if (wantR2)
         _polyInitR2(st);
 }
-/**
- * Reduces `h` canonically modulo `2^130 - 5`, adds `pad`, and writes the 16-byte tag
- * at `out[off..]`.
- * @param st - Poly1305 state holding `[h0..h5, ...]`.
- * @param pad - Four unsigned 32-bit `s` words (bytes 16..31 of the one-time key).
- * @param out - Destination buffer for the 16-byte tag.
- * @param off - Byte offset in `out`.
- */
 // prettier-ignore
 function _polyFinalize(st, pad, out, off) {
     polyCarryFold(st, 0);
@@ -3106,22 +2232,6 @@ function _polyFinalize(st, pad, out, off) {
     }
 }
 // END generated Poly1305 6x22-bit field kernels
-/**
- * Incremental Poly1305 MAC state.
- * Prefer `poly1305()` for one-shot use.
- * @param key - 32-byte Poly1305 one-time key.
- * @example
- * Feeds one chunk into an incremental Poly1305 state with a fresh one-time key.
- *
- * ```ts
- * import { Poly1305 } from '@noble/ciphers/_poly1305.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const mac = new Poly1305(key);
- * mac.update(new Uint8Array([1, 2, 3]));
- * mac.digest();
- * ```
- */
 class Poly1305 {
     blockLen = 16;
     outputLen = 16;
@@ -3205,53 +2315,12 @@ class Poly1305 {
         return res;
     }
 }
-/**
- * Poly1305 MAC from RFC 8439.
- * @param msg - Message bytes to authenticate.
- * @param key - 32-byte Poly1305 one-time key.
- * @returns 16-byte authentication tag.
- * @example
- * Authenticates one message with a one-shot Poly1305 call and a fresh key.
- *
- * ```ts
- * import { poly1305 } from '@noble/ciphers/_poly1305.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * poly1305(new Uint8Array(), key);
- * ```
- */
 const poly1305 = /* @__PURE__ */ (/* unused pure expression or super */ null && (wrapMacConstructor(32, (key) => new Poly1305(key))));
 
 ;// CONCATENATED MODULE: ./node_modules/@noble/ciphers/chacha.js
-/**
- * ChaCha stream cipher, released
- * in 2008. Developed after Salsa20, ChaCha aims to increase diffusion per round.
- * It was standardized in
- * {@link https://www.rfc-editor.org/rfc/rfc8439 | RFC 8439} and
- * is now used in TLS 1.3.
- *
- * {@link https://datatracker.ietf.org/doc/html/draft-irtf-cfrg-xchacha | XChaCha20}
- * extended-nonce variant is also provided. Similar to XSalsa, it's safe to use with
- * randomly-generated nonces.
- *
- * Check out
- * {@link http://cr.yp.to/chacha/chacha-20080128.pdf | PDF},
- * {@link https://en.wikipedia.org/wiki/Salsa20 | wiki}, and
- * {@link https://cr.yp.to/chacha.html | website}.
- *
- * @module
- */
 
 
 
-/**
- * ChaCha core function. Uses an unrolled loop (chachaCore, hchacha) - 4x
- * faster than a simple loop, but larger & harder to read. A simple-loop
- * reference version lives in `test/misc/micro-ciphers.ts`;
- * `test/arx.test.ts` keeps the two aligned.
- * The specific implementation is selected in `createCipher` below.
- */
-/** RFC 8439 \u00a72.3 block core for `state = constants | key | counter | nonce`. */
 // prettier-ignore
 function chachaCore(s, k, n, out, cnt, rounds = 20) {
     let y00 = s[0], y01 = s[1], y02 = s[2], y03 = s[3], // "expa"   "nd 3"  "2-by"  "te k"
@@ -3345,27 +2414,6 @@ function chachaCore(s, k, n, out, cnt, rounds = 20) {
     out[oi++] = (y14 + x14) | 0;
     out[oi++] = (y15 + x15) | 0;
 }
-/**
- * hchacha hashes key and nonce into key' and nonce' for xchacha20.
- * Algorithmically identical to `hchacha_small` from `test/misc/micro-ciphers.ts`,
- * but this exported path normalizes word order on big-endian hosts.
- * Reuses `chachaCore` and subtracts its feed-forward, keeping the hot per-block
- * path untouched.
- * @param s - Sigma constants as 32-bit words.
- * @param k - Key words.
- * @param i - Nonce-prefix words.
- * @param out - Output buffer for the derived subkey.
- * @example
- * Derives the XChaCha subkey from sigma, key, and nonce-prefix words.
- *
- * ```ts
- * const sigma = new Uint32Array(4);
- * const key = new Uint32Array(8);
- * const nonce = new Uint32Array(4);
- * const out = new Uint32Array(8);
- * hchacha(sigma, key, nonce, out);
- * ```
- */
 // prettier-ignore
 function hchacha(s, k, i, out) {
     // Runs the shared chachaCore permutation, then subtracts the RFC 8439 feed-forward
@@ -3400,113 +2448,10 @@ function hchacha(s, k, i, out) {
         clean(s2, k2, i2);
     clean(t);
 }
-/**
- * Original, non-RFC chacha20 from DJB. 8-byte nonce, 8-byte counter.
- * The nonce/counter layout still reserves 8 counter bytes internally, but the shared public
- * `counter` argument follows noble's strict non-wrapping 32-bit policy. See `src/_arx.ts`
- * near `MAX_COUNTER` for the full counter-policy rationale.
- * @param key - 16-byte or 32-byte key.
- * @param nonce - 8-byte nonce.
- * @param data - Input bytes to xor with the keystream.
- * @param output - Optional destination buffer.
- * @param counter - Initial block counter.
- * @returns Encrypted or decrypted bytes.
- * @example
- * Encrypts bytes with the original 8-byte-nonce ChaCha variant and a fresh key/nonce.
- *
- * ```ts
- * import { chacha20orig } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(8);
- * chacha20orig(key, nonce, new Uint8Array(4));
- * ```
- */
 const chacha20orig = /* @__PURE__ */ (/* unused pure expression or super */ null && (_createCipher(chachaCore, true, undefined, 8)));
-/**
- * ChaCha stream cipher. Conforms to RFC 8439 (IETF, TLS). 12-byte nonce, 4-byte counter.
- * With smaller nonce, it's not safe to make it random (CSPRNG), due to collision chance.
- * @param key - 32-byte key.
- * @param nonce - 12-byte nonce.
- * @param data - Input bytes to xor with the keystream.
- * @param output - Optional destination buffer.
- * @param counter - Initial block counter.
- * @returns Encrypted or decrypted bytes.
- * @example
- * Encrypts bytes with the RFC 8439 ChaCha20 stream cipher and a fresh key/nonce.
- *
- * ```ts
- * import { chacha20 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(12);
- * chacha20(key, nonce, new Uint8Array(4));
- * ```
- */
 const chacha20 = /* @__PURE__ */ (/* unused pure expression or super */ null && (_createCipher(chachaCore, false, undefined, 4)));
-/**
- * XChaCha eXtended-nonce ChaCha. With 24-byte nonce, it's safe to make it random (CSPRNG).
- * See {@link https://datatracker.ietf.org/doc/html/draft-irtf-cfrg-xchacha | the IRTF draft}.
- * The nonce/counter layout still reserves 8 counter bytes internally, but the shared public
- * `counter` argument follows noble's strict non-wrapping 32-bit policy. See `src/_arx.ts`
- * near `MAX_COUNTER` for the full counter-policy rationale.
- * @param key - 32-byte key.
- * @param nonce - 24-byte extended nonce.
- * @param data - Input bytes to xor with the keystream.
- * @param output - Optional destination buffer.
- * @param counter - Initial block counter.
- * @returns Encrypted or decrypted bytes.
- * @example
- * Encrypts bytes with XChaCha20 using a fresh key and random 24-byte nonce.
- *
- * ```ts
- * import { xchacha20 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(24);
- * xchacha20(key, nonce, new Uint8Array(4));
- * ```
- */
 const xchacha20 = /* @__PURE__ */ (/* unused pure expression or super */ null && (_createCipher(chachaCore, false, hchacha, 8)));
-/**
- * Reduced 8-round chacha, described in original paper.
- * @param key - 32-byte key.
- * @param nonce - 12-byte nonce.
- * @param data - Input bytes to xor with the keystream.
- * @param output - Optional destination buffer.
- * @param counter - Initial block counter.
- * @returns Encrypted or decrypted bytes.
- * @example
- * Uses the reduced 8-round variant for non-critical workloads with a fresh key/nonce.
- *
- * ```ts
- * import { chacha8 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(12);
- * chacha8(key, nonce, new Uint8Array(4));
- * ```
- */
 const chacha8 = /* @__PURE__ */ (/* unused pure expression or super */ null && (_createCipher(chachaCore, false, undefined, 4, false, 8)));
-/**
- * Reduced 12-round chacha, described in original paper.
- * @param key - 32-byte key.
- * @param nonce - 12-byte nonce.
- * @param data - Input bytes to xor with the keystream.
- * @param output - Optional destination buffer.
- * @param counter - Initial block counter.
- * @returns Encrypted or decrypted bytes.
- * @example
- * Uses the reduced 12-round variant for non-critical workloads with a fresh key/nonce.
- *
- * ```ts
- * import { chacha12 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(12);
- * chacha12(key, nonce, new Uint8Array(4));
- * ```
- */
 const chacha12 = /* @__PURE__ */ (/* unused pure expression or super */ null && (_createCipher(chachaCore, false, undefined, 4, false, 12)));
 // Test-only hook: exposes the unrolled production core so tests can compare it
 // with the simple/reference core from `test/misc/micro-ciphers.ts`.
@@ -3739,13 +2684,6 @@ function makeAead(isX) {
         };
     };
 }
-/**
- * AEAD algorithm from RFC 8439.
- * Salsa20 and chacha (RFC 8439) use poly1305 differently.
- * We could have composed them, but it's hard because of authKey:
- * In salsa20, authKey changes position in salsa stream.
- * In chacha, authKey can't be computed inside computeTag, it modifies the counter.
- */
 const _poly1305_aead = (xorStream) => (key, nonce, AAD, ...extra) => {
     _checkExtraAAD(extra, true);
     return {
@@ -3789,111 +2727,24 @@ const _poly1305_aead = (xorStream) => (key, nonce, AAD, ...extra) => {
         },
     };
 };
-/**
- * ChaCha20-Poly1305 from RFC 8439.
- *
- * Unsafe to use random nonces under the same key, due to collision chance.
- * Prefer XChaCha instead.
- * @param key - 32-byte key.
- * @param nonce - 12-byte nonce.
- * @param AAD - Additional authenticated data.
- * @returns AEAD cipher instance.
- * @example
- * Encrypts and authenticates plaintext with a fresh key and nonce.
- *
- * ```ts
- * import { chacha20poly1305 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(12);
- * const aad = new TextEncoder().encode('session metadata');
- * const cipher = chacha20poly1305(key, nonce, aad);
- * cipher.encrypt(new Uint8Array([1, 2, 3]));
- * ```
- */
 const chacha20poly1305 = /* @__PURE__ */ wrapCipher({ blockSize: 64, nonceLength: 12, tagLength: 16, withAAD: true }, 
 /* @__PURE__ */ makeAead(false));
-/**
- * XChaCha20-Poly1305 extended-nonce chacha.
- *
- * Can be safely used with random nonces (CSPRNG).
- * See {@link https://datatracker.ietf.org/doc/html/draft-irtf-cfrg-xchacha | the IRTF draft}.
- * @param key - 32-byte key.
- * @param nonce - 24-byte nonce.
- * @param AAD - Additional authenticated data.
- * @returns AEAD cipher instance.
- * @example
- * Encrypts and authenticates plaintext with a fresh key and random 24-byte nonce.
- *
- * ```ts
- * import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const key = randomBytes(32);
- * const nonce = randomBytes(24);
- * const aad = new TextEncoder().encode('session metadata');
- * const cipher = xchacha20poly1305(key, nonce, aad);
- * cipher.encrypt(new Uint8Array([1, 2, 3]));
- * ```
- */
 const xchacha20poly1305 = /* @__PURE__ */ wrapCipher({ blockSize: 64, nonceLength: 24, tagLength: 16, withAAD: true }, 
 /* @__PURE__ */ makeAead(true));
-/**
- * Chacha20 CSPRNG (cryptographically secure pseudorandom number generator).
- * It's best to limit usage to non-production, non-critical cases: for example, test-only.
- * Compatible with libtomcrypt. It does not have a specification, so unclear how secure it is.
- * @param seed - Optional seed bytes mixed into the internal `key || nonce` state. When omitted,
- * only 32 random bytes are mixed into the 40-byte state.
- * @returns Seeded concrete `_XorStreamPRG` instance, including `clone()`.
- * @example
- * Seeds the test-only ChaCha20 DRBG from fresh entropy.
- *
- * ```ts
- * import { rngChacha20 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const seed = randomBytes(32);
- * const prg = rngChacha20(seed);
- * prg.randomBytes(8);
- * ```
- */
 const rngChacha20 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createPRG(chacha20orig, 64, 32, 8)));
-/**
- * Chacha20/8 CSPRNG (cryptographically secure pseudorandom number generator).
- * It's best to limit usage to non-production, non-critical cases: for example, test-only.
- * Faster than `rngChacha20`.
- * @param seed - Optional seed bytes mixed into the internal `key || nonce` state. When omitted,
- * only 32 random bytes are mixed into the 44-byte state.
- * @returns Seeded concrete `_XorStreamPRG` instance, including `clone()`.
- * @example
- * Seeds the faster test-only ChaCha8 DRBG from fresh entropy.
- *
- * ```ts
- * import { rngChacha8 } from '@noble/ciphers/chacha.js';
- * import { randomBytes } from '@noble/ciphers/utils.js';
- * const seed = randomBytes(32);
- * const prg = rngChacha8(seed);
- * prg.randomBytes(8);
- * ```
- */
 const rngChacha8 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createPRG(chacha8, 64, 32, 12)));
 
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/utils.js
-/**
- * Utilities for hex, bytes, CSPRNG.
- * @module
- */
 /*! noble-hashes - MIT License (c) 2022 Paul Miller (paulmillr.com) */
-/** Checks if something is Uint8Array. Be careful: nodejs Buffer will return true. */
 function hashes_utils_isBytes(a) {
     return a instanceof Uint8Array || (ArrayBuffer.isView(a) && a.constructor.name === 'Uint8Array');
 }
-/** Asserts something is positive integer. */
 function hashes_utils_anumber(n, title = '') {
     if (!Number.isSafeInteger(n) || n < 0) {
         const prefix = title && `"${title}" `;
         throw new Error(`${prefix}expected integer >= 0, got ${n}`);
     }
 }
-/** Asserts something is Uint8Array. */
 function hashes_utils_abytes(value, length, title = '') {
     const bytes = hashes_utils_isBytes(value);
     const len = value?.length;
@@ -3906,21 +2757,18 @@ function hashes_utils_abytes(value, length, title = '') {
     }
     return value;
 }
-/** Asserts something is hash */
 function utils_ahash(h) {
     if (typeof h !== 'function' || typeof h.create !== 'function')
         throw new Error('Hash must wrapped by utils.createHasher');
     hashes_utils_anumber(h.outputLen);
     hashes_utils_anumber(h.blockLen);
 }
-/** Asserts a hash instance has not been destroyed / finished */
 function hashes_utils_aexists(instance, checkFinished = true) {
     if (instance.destroyed)
         throw new Error('Hash instance has been destroyed');
     if (checkFinished && instance.finished)
         throw new Error('Hash#digest() has already been called');
 }
-/** Asserts output is properly-sized byte array */
 function hashes_utils_aoutput(out, instance) {
     hashes_utils_abytes(out, undefined, 'digestInto() output');
     const min = instance.outputLen;
@@ -3928,46 +2776,36 @@ function hashes_utils_aoutput(out, instance) {
         throw new Error('"digestInto() output" expected to be of length >=' + min);
     }
 }
-/** Cast u8 / u16 / u32 to u8. */
 function hashes_utils_u8(arr) {
     return new Uint8Array(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-/** Cast u8 / u16 / u32 to u32. */
 function hashes_utils_u32(arr) {
     return new Uint32Array(arr.buffer, arr.byteOffset, Math.floor(arr.byteLength / 4));
 }
-/** Zeroize a byte array. Warning: JS provides no guarantees. */
 function hashes_utils_clean(...arrays) {
     for (let i = 0; i < arrays.length; i++) {
         arrays[i].fill(0);
     }
 }
-/** Create DataView of an array for easy byte-level manipulation. */
 function hashes_utils_createView(arr) {
     return new DataView(arr.buffer, arr.byteOffset, arr.byteLength);
 }
-/** The rotate right (circular right shift) operation for uint32 */
 function utils_rotr(word, shift) {
     return (word << (32 - shift)) | (word >>> shift);
 }
-/** The rotate left (circular left shift) operation for uint32 */
 function utils_rotl(word, shift) {
     return (word << shift) | ((word >>> (32 - shift)) >>> 0);
 }
-/** Is current platform little-endian? Most are. Big-Endian platform: IBM */
 const hashes_utils_isLE = /* @__PURE__ */ (() => new Uint8Array(new Uint32Array([0x11223344]).buffer)[0] === 0x44)();
-/** The byte swap operation for uint32 */
 function hashes_utils_byteSwap(word) {
     return (((word << 24) & 0xff000000) |
         ((word << 8) & 0xff0000) |
         ((word >>> 8) & 0xff00) |
         ((word >>> 24) & 0xff));
 }
-/** Conditionally byte swap if on a big-endian platform */
 const hashes_utils_swap8IfBE = (/* unused pure expression or super */ null && (hashes_utils_isLE
     ? (n) => n
     : (n) => hashes_utils_byteSwap(n)));
-/** In place byte swap for Uint32Array */
 function hashes_utils_byteSwap32(arr) {
     for (let i = 0; i < arr.length; i++) {
         arr[i] = hashes_utils_byteSwap(arr[i]);
@@ -3983,10 +2821,6 @@ const hashes_utils_hasHexBuiltin = /* @__PURE__ */ (() =>
 typeof Uint8Array.from([]).toHex === 'function' && typeof Uint8Array.fromHex === 'function')();
 // Array where index 0xf0 (240) is mapped to string 'f0'
 const hashes_utils_hexes = /* @__PURE__ */ Array.from({ length: 256 }, (_, i) => i.toString(16).padStart(2, '0'));
-/**
- * Convert byte array to hex string. Uses built-in function, when available.
- * @example bytesToHex(Uint8Array.from([0xca, 0xfe, 0x01, 0x23])) // 'cafe0123'
- */
 function hashes_utils_bytesToHex(bytes) {
     hashes_utils_abytes(bytes);
     // @ts-ignore
@@ -4010,10 +2844,6 @@ function hashes_utils_asciiToBase16(ch) {
         return ch - (utils_asciis.a - 10); // 'b' => 98-(97-10)
     return;
 }
-/**
- * Convert hex string to byte array. Uses built-in function, when available.
- * @example hexToBytes('cafe0123') // Uint8Array.from([0xca, 0xfe, 0x01, 0x23])
- */
 function hashes_utils_hexToBytes(hex) {
     if (typeof hex !== 'string')
         throw new Error('hex string expected, got ' + typeof hex);
@@ -4036,13 +2866,7 @@ function hashes_utils_hexToBytes(hex) {
     }
     return array;
 }
-/**
- * There is no setImmediate in browser and setTimeout is slow.
- * Call of async fn will return Promise, which will be fullfiled only on
- * next scheduler queue processing step and this is exactly what we need.
- */
 const utils_nextTick = async () => { };
-/** Returns control to thread each 'tick' ms to avoid blocking. */
 async function hashes_utils_asyncLoop(iters, tick, cb) {
     let ts = Date.now();
     for (let i = 0; i < iters; i++) {
@@ -4055,26 +2879,16 @@ async function hashes_utils_asyncLoop(iters, tick, cb) {
         ts += diff;
     }
 }
-/**
- * Converts string to bytes using UTF8 encoding.
- * Built-in doesn't validate input to be string: we do the check.
- * @example utf8ToBytes('abc') // Uint8Array.from([97, 98, 99])
- */
 function hashes_utils_utf8ToBytes(str) {
     if (typeof str !== 'string')
         throw new Error('string expected');
     return new Uint8Array(new TextEncoder().encode(str)); // https://bugzil.la/1681809
 }
-/**
- * Helper for KDFs: consumes uint8array or string.
- * When string is passed, does utf8 decoding, using TextDecoder.
- */
 function utils_kdfInputToBytes(data, errorTitle = '') {
     if (typeof data === 'string')
         return hashes_utils_utf8ToBytes(data);
     return hashes_utils_abytes(data, undefined, errorTitle);
 }
-/** Copies several Uint8Arrays into one. */
 function hashes_utils_concatBytes(...arrays) {
     let sum = 0;
     for (let i = 0; i < arrays.length; i++) {
@@ -4090,14 +2904,12 @@ function hashes_utils_concatBytes(...arrays) {
     }
     return res;
 }
-/** Merges default options and passed options. */
 function hashes_utils_checkOpts(defaults, opts) {
     if (opts !== undefined && {}.toString.call(opts) !== '[object Object]')
         throw new Error('options must be object or undefined');
     const merged = Object.assign(defaults, opts);
     return merged;
 }
-/** Creates function with outputLen, blockLen, create properties from a class constructor. */
 function hashes_utils_createHasher(hashCons, info = {}) {
     const hashC = (msg, opts) => hashCons(opts).update(msg).digest();
     const tmp = hashCons(undefined);
@@ -4107,36 +2919,24 @@ function hashes_utils_createHasher(hashCons, info = {}) {
     Object.assign(hashC, info);
     return Object.freeze(hashC);
 }
-/** Cryptographically secure PRNG. Uses internal OS-level `crypto.getRandomValues`. */
 function hashes_utils_randomBytes(bytesLength = 32) {
     const cr = typeof globalThis === 'object' ? globalThis.crypto : null;
     if (typeof cr?.getRandomValues !== 'function')
         throw new Error('crypto.getRandomValues must be defined');
     return cr.getRandomValues(new Uint8Array(bytesLength));
 }
-/** Creates OID opts for NIST hashes, with prefix 06 09 60 86 48 01 65 03 04 02. */
 const hashes_utils_oidNist = (suffix) => ({
     oid: Uint8Array.from([0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, suffix]),
 });
 //# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/_md.js
-/**
- * Internal Merkle-Damgard hash utils.
- * @module
- */
 
-/** Choice: a ? b : c */
 function _md_Chi(a, b, c) {
     return (a & b) ^ (~a & c);
 }
-/** Majority function, true if any two inputs is true. */
 function _md_Maj(a, b, c) {
     return (a & b) ^ (a & c) ^ (b & c);
 }
-/**
- * Merkle-Damgard hash construction base class.
- * Could be used to create MD5, RIPEMD, SHA1, SHA2.
- */
 class _md_HashMD {
     blockLen;
     outputLen;
@@ -4244,35 +3044,22 @@ class _md_HashMD {
         return this._cloneInto();
     }
 }
-/**
- * Initial SHA-2 state: fractional parts of square roots of first 16 primes 2..53.
- * Check out `test/misc/sha2-gen-iv.js` for recomputation guide.
- */
-/** Initial SHA256 state. Bits 0..32 of frac part of sqrt of primes 2..19 */
 const _md_SHA256_IV = /* @__PURE__ */ Uint32Array.from([
     0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a, 0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19,
 ]);
-/** Initial SHA224 state. Bits 32..64 of frac part of sqrt of primes 23..53 */
 const _md_SHA224_IV = /* @__PURE__ */ Uint32Array.from([
     0xc1059ed8, 0x367cd507, 0x3070dd17, 0xf70e5939, 0xffc00b31, 0x68581511, 0x64f98fa7, 0xbefa4fa4,
 ]);
-/** Initial SHA384 state. Bits 0..64 of frac part of sqrt of primes 23..53 */
 const _md_SHA384_IV = /* @__PURE__ */ Uint32Array.from([
     0xcbbb9d5d, 0xc1059ed8, 0x629a292a, 0x367cd507, 0x9159015a, 0x3070dd17, 0x152fecd8, 0xf70e5939,
     0x67332667, 0xffc00b31, 0x8eb44a87, 0x68581511, 0xdb0c2e0d, 0x64f98fa7, 0x47b5481d, 0xbefa4fa4,
 ]);
-/** Initial SHA512 state. Bits 0..64 of frac part of sqrt of primes 2..19 */
 const _md_SHA512_IV = /* @__PURE__ */ Uint32Array.from([
     0x6a09e667, 0xf3bcc908, 0xbb67ae85, 0x84caa73b, 0x3c6ef372, 0xfe94f82b, 0xa54ff53a, 0x5f1d36f1,
     0x510e527f, 0xade682d1, 0x9b05688c, 0x2b3e6c1f, 0x1f83d9ab, 0xfb41bd6b, 0x5be0cd19, 0x137e2179,
 ]);
 //# sourceMappingURL=_md.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/_u64.js
-/**
- * Internal helpers for u64. BigUint64Array is too slow as per 2025, so we implement it using Uint32Array.
- * @todo re-check https://issues.chromium.org/issues/42212588
- * @module
- */
 const _u64_U32_MASK64 = /* @__PURE__ */ BigInt(2 ** 32 - 1);
 const _u64_32n = /* @__PURE__ */ BigInt(32);
 function _u64_fromBig(n, le = false) {
@@ -4336,20 +3123,9 @@ const _u64_u64 = {
 /* harmony default export */ var hashes_u64 = ((/* unused pure expression or super */ null && (_u64_u64)));
 //# sourceMappingURL=_u64.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/sha2.js
-/**
- * SHA2 hash function. A.k.a. sha256, sha384, sha512, sha512_224, sha512_256.
- * SHA256 is the fastest hash implementable in JS, even faster than Blake3.
- * Check out [RFC 4634](https://www.rfc-editor.org/rfc/rfc4634) and
- * [FIPS 180-4](https://nvlpubs.nist.gov/nistpubs/FIPS/NIST.FIPS.180-4.pdf).
- * @module
- */
 
 
 
-/**
- * Round constants:
- * First 32 bits of fractional parts of the cube roots of the first 64 primes 2..311)
- */
 // prettier-ignore
 const sha2_SHA256_K = /* @__PURE__ */ Uint32Array.from([
     0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5,
@@ -4361,9 +3137,7 @@ const sha2_SHA256_K = /* @__PURE__ */ Uint32Array.from([
     0x19a4c116, 0x1e376c08, 0x2748774c, 0x34b0bcb5, 0x391c0cb3, 0x4ed8aa4a, 0x5b9cca4f, 0x682e6ff3,
     0x748f82ee, 0x78a5636f, 0x84c87814, 0x8cc70208, 0x90befffa, 0xa4506ceb, 0xbef9a3f7, 0xc67178f2
 ]);
-/** Reusable temporary buffer. "W" comes straight from spec. */
 const sha2_SHA256_W = /* @__PURE__ */ new Uint32Array(64);
-/** Internal 32-byte base SHA2 hash class. */
 class sha2_SHA2_32B extends _md_HashMD {
     constructor(outputLen) {
         super(64, outputLen, 8, false);
@@ -4429,7 +3203,6 @@ class sha2_SHA2_32B extends _md_HashMD {
         hashes_utils_clean(this.buffer);
     }
 }
-/** Internal SHA2-256 hash class. */
 class sha2_SHA256 extends sha2_SHA2_32B {
     // We cannot use array here since array allows indexing by variable
     // which means optimizer/compiler cannot use registers.
@@ -4445,7 +3218,6 @@ class sha2_SHA256 extends sha2_SHA2_32B {
         super(32);
     }
 }
-/** Internal SHA2-224 hash class. */
 class sha2_SHA224 extends sha2_SHA2_32B {
     A = _md_SHA224_IV[0] | 0;
     B = _md_SHA224_IV[1] | 0;
@@ -4490,7 +3262,6 @@ const sha2_SHA512_Kl = /* @__PURE__ */ (() => sha2_K512[1])();
 // Reusable temporary buffers
 const sha2_SHA512_W_H = /* @__PURE__ */ new Uint32Array(80);
 const sha2_SHA512_W_L = /* @__PURE__ */ new Uint32Array(80);
-/** Internal 64-byte base SHA2 hash class. */
 class sha2_SHA2_64B extends _md_HashMD {
     constructor(outputLen) {
         super(128, outputLen, 16, false);
@@ -4597,7 +3368,6 @@ class sha2_SHA2_64B extends _md_HashMD {
         this.set(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 }
-/** Internal SHA2-512 hash class. */
 class sha2_SHA512 extends sha2_SHA2_64B {
     Ah = _md_SHA512_IV[0] | 0;
     Al = _md_SHA512_IV[1] | 0;
@@ -4619,7 +3389,6 @@ class sha2_SHA512 extends sha2_SHA2_64B {
         super(64);
     }
 }
-/** Internal SHA2-384 hash class. */
 class sha2_SHA384 extends sha2_SHA2_64B {
     Ah = _md_SHA384_IV[0] | 0;
     Al = _md_SHA384_IV[1] | 0;
@@ -4641,23 +3410,14 @@ class sha2_SHA384 extends sha2_SHA2_64B {
         super(48);
     }
 }
-/**
- * Truncated SHA512/256 and SHA512/224.
- * SHA512_IV is XORed with 0xa5a5a5a5a5a5a5a5, then used as "intermediary" IV of SHA512/t.
- * Then t hashes string to produce result IV.
- * See `test/misc/sha2-gen-iv.js`.
- */
-/** SHA512/224 IV */
 const sha2_T224_IV = /* @__PURE__ */ Uint32Array.from([
     0x8c3d37c8, 0x19544da2, 0x73e19966, 0x89dcd4d6, 0x1dfab7ae, 0x32ff9c82, 0x679dd514, 0x582f9fcf,
     0x0f6d2b69, 0x7bd44da8, 0x77e36f73, 0x04c48942, 0x3f9d85a8, 0x6a1d36c8, 0x1112e6ad, 0x91d692a1,
 ]);
-/** SHA512/256 IV */
 const sha2_T256_IV = /* @__PURE__ */ Uint32Array.from([
     0x22312194, 0xfc2bf72c, 0x9f555fa3, 0xc84c64c2, 0x2393b86b, 0x6f53b151, 0x96387719, 0x5940eabd,
     0x96283ee2, 0xa88effe3, 0xbe5e1e25, 0x53863992, 0x2b0199fc, 0x2c85b8aa, 0x0eb72ddc, 0x81c52ca2,
 ]);
-/** Internal SHA2-512/224 hash class. */
 class sha2_SHA512_224 extends sha2_SHA2_64B {
     Ah = sha2_T224_IV[0] | 0;
     Al = sha2_T224_IV[1] | 0;
@@ -4679,7 +3439,6 @@ class sha2_SHA512_224 extends sha2_SHA2_64B {
         super(28);
     }
 }
-/** Internal SHA2-512/256 hash class. */
 class sha2_SHA512_256 extends sha2_SHA2_64B {
     Ah = sha2_T256_IV[0] | 0;
     Al = sha2_T256_IV[1] | 0;
@@ -4701,43 +3460,20 @@ class sha2_SHA512_256 extends sha2_SHA2_64B {
         super(32);
     }
 }
-/**
- * SHA2-256 hash function from RFC 4634. In JS it's the fastest: even faster than Blake3. Some info:
- *
- * - Trying 2^128 hashes would get 50% chance of collision, using birthday attack.
- * - BTC network is doing 2^70 hashes/sec (2^95 hashes/year) as per 2025.
- * - Each sha256 hash is executing 2^18 bit operations.
- * - Good 2024 ASICs can do 200Th/sec with 3500 watts of power, corresponding to 2^36 hashes/joule.
- */
 const hashes_sha2_sha256 = /* @__PURE__ */ hashes_utils_createHasher(() => new sha2_SHA256(), 
 /* @__PURE__ */ hashes_utils_oidNist(0x01));
-/** SHA2-224 hash function from RFC 4634 */
 const sha2_sha224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new sha2_SHA224(), 
 /* @__PURE__ */ oidNist(0x04))));
-/** SHA2-512 hash function from RFC 4634. */
 const hashes_sha2_sha512 = /* @__PURE__ */ hashes_utils_createHasher(() => new sha2_SHA512(), 
 /* @__PURE__ */ hashes_utils_oidNist(0x03));
-/** SHA2-384 hash function from RFC 4634. */
 const hashes_sha2_sha384 = /* @__PURE__ */ hashes_utils_createHasher(() => new sha2_SHA384(), 
 /* @__PURE__ */ hashes_utils_oidNist(0x02));
-/**
- * SHA2-512/256 "truncated" hash function, with improved resistance to length extension attacks.
- * See the paper on [truncated SHA512](https://eprint.iacr.org/2010/548.pdf).
- */
 const sha2_sha512_256 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new sha2_SHA512_256(), 
 /* @__PURE__ */ oidNist(0x06))));
-/**
- * SHA2-512/224 "truncated" hash function, with improved resistance to length extension attacks.
- * See the paper on [truncated SHA512](https://eprint.iacr.org/2010/548.pdf).
- */
 const sha2_sha512_224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createHasher(() => new sha2_SHA512_224(), 
 /* @__PURE__ */ oidNist(0x05))));
 //# sourceMappingURL=sha2.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/utils.js
-/**
- * Hex, bytes and number utilities.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -4806,18 +3542,9 @@ function curves_utils_equalBytes(a, b) {
         diff |= a[i] ^ b[i];
     return diff === 0;
 }
-/**
- * Copies Uint8Array. We can't use u8a.slice(), because u8a can be Buffer,
- * and Buffer#slice creates mutable copy. Never use Buffers!
- */
 function curves_utils_copyBytes(bytes) {
     return Uint8Array.from(bytes);
 }
-/**
- * Decodes 7-bit ASCII string to Uint8Array, throws on non-ascii symbols
- * Should be safe to use for things expected to be ASCII.
- * Returns exact same result as `TextEncoder` for ASCII or throws.
- */
 function utils_asciiToBytes(ascii) {
     return Uint8Array.from(ascii, (c, i) => {
         const charCode = c.charCodeAt(0);
@@ -4832,11 +3559,6 @@ const isPosBig = (n) => typeof n === 'bigint' && utils_0n <= n;
 function inRange(n, min, max) {
     return isPosBig(n) && isPosBig(min) && isPosBig(max) && min <= n && n < max;
 }
-/**
- * Asserts min <= n < max. NOTE: It's < max and not <= max.
- * @example
- * aInRange('x', x, 1n, 256n); // would assume x is in (1n..255n)
- */
 function aInRange(title, n, min, max) {
     // Why min <= n < max and not a (min < n < max) OR b (min <= n <= max)?
     // consider P=256n, min=0n, max=P
@@ -4847,43 +3569,19 @@ function aInRange(title, n, min, max) {
         throw new Error('expected valid ' + title + ': ' + min + ' <= n < ' + max + ', got ' + n);
 }
 // Bit operations
-/**
- * Calculates amount of bits in a bigint.
- * Same as `n.toString(2).length`
- * TODO: merge with nLength in modular
- */
 function utils_bitLen(n) {
     let len;
     for (len = 0; n > utils_0n; n >>= _1n, len += 1)
         ;
     return len;
 }
-/**
- * Gets single bit at position.
- * NOTE: first bit position is 0 (same as arrays)
- * Same as `!!+Array.from(n.toString(2)).reverse()[pos]`
- */
 function bitGet(n, pos) {
     return (n >> BigInt(pos)) & _1n;
 }
-/**
- * Sets single bit at position.
- */
 function bitSet(n, pos, value) {
     return n | ((value ? _1n : utils_0n) << BigInt(pos));
 }
-/**
- * Calculate mask for N bits. Not using ** operator with bigints because of old engines.
- * Same as BigInt(`0b${Array(i).fill('1').join('')}`)
- */
 const utils_bitMask = (n) => (_1n << BigInt(n)) - _1n;
-/**
- * Minimal HMAC-DRBG from NIST 800-90 for RFC6979 sigs.
- * @returns function that will call DRBG until 2nd arg returns something meaningful
- * @example
- *   const drbg = createHmacDRBG<Key>(32, 32, hmac);
- *   drbg(seed, bytesToKey); // bytesToKey must return Key or undefined
- */
 function createHmacDrbg(hashLen, qByteLen, hmacFn) {
     hashes_utils_anumber(hashLen, 'hashLen');
     hashes_utils_anumber(qByteLen, 'qByteLen');
@@ -4953,16 +3651,9 @@ function utils_validateObject(object, fields = {}, optFields = {}) {
     iter(fields, false);
     iter(optFields, true);
 }
-/**
- * throws not implemented error
- */
 const notImplemented = () => {
     throw new Error('not implemented');
 };
-/**
- * Memoizes (caches) computation result.
- * Uses WeakMap: the value is going auto-cleaned by GC after last reference is removed.
- */
 function memoized(fn) {
     const map = new WeakMap();
     return (arg, ...args) => {
@@ -4976,12 +3667,6 @@ function memoized(fn) {
 }
 //# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/abstract/modular.js
-/**
- * Utils for modular division and fields.
- * Field over 11 is a finite (Galois) field is integer number operations `mod 11`.
- * There is no division: it is replaced by modular multiplicative inverse.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 // Numbers aren't used in x25519 / x448 builds
@@ -4997,16 +3682,9 @@ function modular_mod(a, b) {
     const result = a % b;
     return result >= modular_0n ? result : b + result;
 }
-/**
- * Efficiently raise num to power and do modular division.
- * Unsafe in some contexts: uses ladder, so can expose bigint bits.
- * @example
- * pow(2n, 6n, 11n) // 64n % 11n == 9n
- */
 function pow(num, power, modulo) {
     return FpPow(Field(modulo), num, power);
 }
-/** Does `x^(2^power)` mod p. `pow2(30, 4)` == `30^(2^4)` */
 function pow2(x, power, modulo) {
     let res = x;
     while (power-- > modular_0n) {
@@ -5015,10 +3693,6 @@ function pow2(x, power, modulo) {
     }
     return res;
 }
-/**
- * Inverses number over modulo.
- * Implemented using [Euclidean GCD](https://brilliant.org/wiki/extended-euclidean-algorithm/).
- */
 function invert(number, modulo) {
     if (number === modular_0n)
         throw new Error('invert: expected non-zero number');
@@ -5091,13 +3765,6 @@ function sqrt9mod16(P) {
         return root;
     };
 }
-/**
- * Tonelli-Shanks square root search algorithm.
- * 1. https://eprint.iacr.org/2012/685.pdf (page 12)
- * 2. Square Roots from 1; 24, 51, 10 to Dan Shanks
- * @param P field order
- * @returns function that takes field Fp (created from P) and number n
- */
 function tonelliShanks(P) {
     // Initialization (precomputation).
     // Caching initialization could boost perf by 7%.
@@ -5163,17 +3830,6 @@ function tonelliShanks(P) {
         return R;
     };
 }
-/**
- * Square root for a finite field. Will try optimized versions first:
- *
- * 1. P \u2261 3 (mod 4)
- * 2. P \u2261 5 (mod 8)
- * 3. P \u2261 9 (mod 16)
- * 4. Tonelli-Shanks algorithm
- *
- * Different algorithms can give different roots, it is up to user to decide which one they want.
- * For example there is FpSqrtOdd/FpSqrtEven to choice root based on oddness (used for hash-to-curve).
- */
 function FpSqrt(P) {
     // P \u2261 3 (mod 4) => \u221an = n^((P+1)/4)
     if (P % _4n === _3n)
@@ -5212,10 +3868,6 @@ function modular_validateField(field) {
     return field;
 }
 // Generic field functions
-/**
- * Same as `pow` but for Fp: non-constant-time.
- * Unsafe in some contexts: uses ladder, so can expose bigint bits.
- */
 function FpPow(Fp, num, power) {
     if (power < modular_0n)
         throw new Error('invalid exponent, negatives unsupported');
@@ -5233,11 +3885,6 @@ function FpPow(Fp, num, power) {
     }
     return p;
 }
-/**
- * Efficiently invert an array of Field elements.
- * Exception-free. Will return `undefined` for 0 elements.
- * @param passZero map 0 to 0 (instead of undefined)
- */
 function modular_FpInvertBatch(Fp, nums, passZero = false) {
     const inverted = new Array(nums.length).fill(passZero ? Fp.ZERO : undefined);
     // Walk from first to last, multiply them by each other MOD p
@@ -5262,15 +3909,6 @@ function modular_FpInvertBatch(Fp, nums, passZero = false) {
 function FpDiv(Fp, lhs, rhs) {
     return Fp.mul(lhs, typeof rhs === 'bigint' ? invert(rhs, Fp.ORDER) : Fp.inv(rhs));
 }
-/**
- * Legendre symbol.
- * Legendre constant is used to calculate Legendre symbol (a | p)
- * which denotes the value of a^((p-1)/2) (mod p).
- *
- * * (a | p) \u2261 1    if a is a square (mod p), quadratic residue
- * * (a | p) \u2261 -1   if a is not a square (mod p), quadratic non residue
- * * (a | p) \u2261 0    if a \u2261 0 (mod p)
- */
 function FpLegendre(Fp, n) {
     // We can use 3rd argument as optional cache of this value
     // but seems unneeded for now. The operation is very fast.
@@ -5434,25 +4072,6 @@ class _Field {
         return condition ? b : a;
     }
 }
-/**
- * Creates a finite field. Major performance optimizations:
- * * 1. Denormalized operations like mulN instead of mul.
- * * 2. Identical object shape: never add or remove keys.
- * * 3. `Object.freeze`.
- * Fragile: always run a benchmark on a change.
- * Security note: operations don't check 'isValid' for all elements for performance reasons,
- * it is caller responsibility to check this.
- * This is low-level code, please make sure you know what you're doing.
- *
- * Note about field properties:
- * * CHARACTERISTIC p = prime number, number of elements in main subgroup.
- * * ORDER q = similar to cofactor in curves, may be composite `q = p^m`.
- *
- * @param ORDER field order, probably prime, or could be composite
- * @param bitLen how many bits the field consumes
- * @param isLE (default: false) if encoding / decoding should be in little-endian
- * @param redef optional faster redefinitions of sqrt and other methods
- */
 function Field(ORDER, opts = {}) {
     return new _Field(ORDER, opts);
 }
@@ -5481,42 +4100,16 @@ function modular_FpSqrtEven(Fp, elm) {
     const root = Fp.sqrt(elm);
     return Fp.isOdd(root) ? Fp.neg(root) : root;
 }
-/**
- * Returns total number of bytes consumed by the field element.
- * For example, 32 bytes for usual 256-bit weierstrass curve.
- * @param fieldOrder number of field elements, usually CURVE.n
- * @returns byte length of field
- */
 function getFieldBytesLength(fieldOrder) {
     if (typeof fieldOrder !== 'bigint')
         throw new Error('field order must be bigint');
     const bitLength = fieldOrder.toString(2).length;
     return Math.ceil(bitLength / 8);
 }
-/**
- * Returns minimal amount of bytes that can be safely reduced
- * by field order.
- * Should be 2^-128 for 128-bit curve such as P256.
- * @param fieldOrder number of field elements, usually CURVE.n
- * @returns byte length of target hash
- */
 function getMinHashLength(fieldOrder) {
     const length = getFieldBytesLength(fieldOrder);
     return length + Math.ceil(length / 2);
 }
-/**
- * "Constant-time" private key generation utility.
- * Can take (n + n/2) or more bytes of uniform input e.g. from CSPRNG or KDF
- * and convert them into private scalar, with the modulo bias being negligible.
- * Needs at least 48 bytes of input for 32-byte private key.
- * https://research.kudelskisecurity.com/2020/07/28/the-definitive-guide-to-modulo-bias-and-how-to-avoid-it/
- * FIPS 186-5, A.2 https://csrc.nist.gov/publications/detail/fips/186/5/final
- * RFC 9380, https://www.rfc-editor.org/rfc/rfc9380#section-5
- * @param hash hash output from SHA3 or a similar function
- * @param groupOrder size of subgroup - (e.g. secp256k1.Point.Fn.ORDER)
- * @param isLE interpret hash bytes as LE num
- * @returns valid private scalar
- */
 function mapHashToField(key, fieldOrder, isLE = false) {
     hashes_utils_abytes(key);
     const len = key.length;
@@ -5532,11 +4125,6 @@ function mapHashToField(key, fieldOrder, isLE = false) {
 }
 //# sourceMappingURL=modular.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/abstract/curve.js
-/**
- * Methods for elliptic curve multiplication by scalars.
- * Contains wNAF, pippenger.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -5546,12 +4134,6 @@ function negateCt(condition, item) {
     const neg = item.negate();
     return condition ? neg : item;
 }
-/**
- * Takes a bunch of Projective Points but executes only one
- * inversion on all of them. Inversion is very slow operation,
- * so this improves performance massively.
- * Optimization: converts a list of projective points to a list of identical points with Z=1.
- */
 function normalizeZ(c, points) {
     const invertedZs = modular_FpInvertBatch(c.Fp, points.map((p) => p.Z));
     return points.map((p, i) => c.fromAffine(p.toAffine(invertedZs[i])));
@@ -5621,24 +4203,6 @@ function assert0(n) {
     if (n !== curve_0n)
         throw new Error('invalid wNAF');
 }
-/**
- * Elliptic curve multiplication of Point by scalar. Fragile.
- * Table generation takes **30MB of ram and 10ms on high-end CPU**,
- * but may take much longer on slow devices. Actual generation will happen on
- * first call of `multiply()`. By default, `BASE` point is precomputed.
- *
- * Scalars should always be less than curve order: this should be checked inside of a curve itself.
- * Creates precomputation tables for fast multiplication:
- * - private scalar is split by fixed size windows of W bits
- * - every window point is collected from window's table & added to accumulator
- * - since windows are different, same point inside tables won't be accessed more than once per calc
- * - each multiplication is 'Math.ceil(CURVE_ORDER / \ud835\udc4a) + 1' point additions (fixed for any scalar)
- * - +1 window is neccessary for wNAF
- * - wNAF reduces table size: 2x less memory + 2x faster generation, but 10% slower multiplication
- *
- * @todo Research returning 2d JS array of windows, instead of a single window.
- * This would allow windows to be in different memory locations
- */
 class wNAF {
     BASE;
     ZERO;
@@ -5662,18 +4226,6 @@ class wNAF {
         }
         return p;
     }
-    /**
-     * Creates a wNAF precomputation window. Used for caching.
-     * Default window size is set by `utils.precompute()` and is equal to 8.
-     * Number of precomputed points depends on the curve size:
-     * 2^(\ud835\udc4a\u22121) * (Math.ceil(\ud835\udc5b / \ud835\udc4a) + 1), where:
-     * - \ud835\udc4a is the window size
-     * - \ud835\udc5b is the bitlength of the curve order.
-     * For a 256-bit curve and window size 8, the number of precomputed points is 128 * 33 = 4224.
-     * @param point Point instance
-     * @param W window size
-     * @returns precomputed point tables flattened to a single array
-     */
     precomputeWindow(point, W) {
         const { windows, windowSize } = calcWOpts(W, this.bits);
         const points = [];
@@ -5691,12 +4243,6 @@ class wNAF {
         }
         return points;
     }
-    /**
-     * Implements ec multiplication using precomputed tables and w-ary non-adjacent form.
-     * More compact implementation:
-     * https://github.com/paulmillr/noble-secp256k1/blob/47cb1669b6e506ad66b35fe7d76132ae97465da2/index.ts#L502-L541
-     * @returns real and fake (for const-time) points
-     */
     wNAF(W, precomputes, n) {
         // Scalar should be smaller than field order
         if (!this.Fn.isValid(n))
@@ -5730,11 +4276,6 @@ class wNAF {
         // which makes it less const-time: around 1 bigint multiply.
         return { p, f };
     }
-    /**
-     * Implements ec unsafe (non const-time) multiplication using precomputed tables and w-ary non-adjacent form.
-     * @param acc accumulator point to add result of multiplication
-     * @returns point
-     */
     wNAFUnsafe(W, precomputes, n, acc = this.ZERO) {
         const wo = calcWOpts(W, this.bits);
         for (let window = 0; window < wo.windows; window++) {
@@ -5791,10 +4332,6 @@ class wNAF {
         return getW(elm) !== 1;
     }
 }
-/**
- * Endomorphism-specific multiplication for Koblitz curves.
- * Cost: 128 dbl, 0-256 adds.
- */
 function mulEndoUnsafe(Point, point, k1, k2) {
     let acc = point;
     let p1 = Point.ZERO;
@@ -5810,16 +4347,6 @@ function mulEndoUnsafe(Point, point, k1, k2) {
     }
     return { p1, p2 };
 }
-/**
- * Pippenger algorithm for multi-scalar multiplication (MSM, Pa + Qb + Rc + ...).
- * 30x faster vs naive addition on L=4096, 10x faster than precomputes.
- * For N=254bit, L=1, it does: 1024 ADD + 254 DBL. For L=5: 1536 ADD + 254 DBL.
- * Algorithmically constant-time (for same L), even when 1 point + scalar, or when scalar = 0.
- * @param c Curve Point constructor
- * @param fieldN field over CURVE.N - important that it's not over CURVE.P
- * @param points array of L curve points
- * @param scalars array of L scalars (aka secret keys / bigints)
- */
 function pippenger(c, points, scalars) {
     // If we split scalars by some window (let's say 8 bits), every chunk will only
     // take 256 buckets even if there are 4096 scalars, also re-uses double.
@@ -5868,49 +4395,7 @@ function pippenger(c, points, scalars) {
     }
     return sum;
 }
-/**
- * Precomputed multi-scalar multiplication (MSM, Pa + Qb + Rc + ...).
- * @param c Curve Point constructor
- * @param fieldN field over CURVE.N - important that it's not over CURVE.P
- * @param points array of L curve points
- * @returns function which multiplies points with scaars
- */
 function precomputeMSMUnsafe(c, points, windowSize) {
-    /**
-     * Performance Analysis of Window-based Precomputation
-     *
-     * Base Case (256-bit scalar, 8-bit window):
-     * - Standard precomputation requires:
-     *   - 31 additions per scalar \u00d7 256 scalars = 7,936 ops
-     *   - Plus 255 summary additions = 8,191 total ops
-     *   Note: Summary additions can be optimized via accumulator
-     *
-     * Chunked Precomputation Analysis:
-     * - Using 32 chunks requires:
-     *   - 255 additions per chunk
-     *   - 256 doublings
-     *   - Total: (255 \u00d7 32) + 256 = 8,416 ops
-     *
-     * Memory Usage Comparison:
-     * Window Size | Standard Points | Chunked Points
-     * ------------|-----------------|---------------
-     *     4-bit   |     520         |      15
-     *     8-bit   |    4,224        |     255
-     *    10-bit   |   13,824        |   1,023
-     *    16-bit   |  557,056        |  65,535
-     *
-     * Key Advantages:
-     * 1. Enables larger window sizes due to reduced memory overhead
-     * 2. More efficient for smaller scalar counts:
-     *    - 16 chunks: (16 \u00d7 255) + 256 = 4,336 ops
-     *    - ~2x faster than standard 8,191 ops
-     *
-     * Limitations:
-     * - Not suitable for plain precomputes (requires 256 constant doublings)
-     * - Performance degrades with larger scalar counts:
-     *   - Optimal for ~256 scalars
-     *   - Less efficient for 4096+ scalars (Pippenger preferred)
-     */
     const fieldN = c.Fn;
     validateW(windowSize, fieldN.BITS);
     validateMSMPoints(points, c);
@@ -5959,7 +4444,6 @@ function createField(order, field, isLE) {
         return Field(order, { isLE });
     }
 }
-/** Validates CURVE opts and creates fields */
 function createCurveFields(type, CURVE, curveOpts = {}, FpFnLE) {
     if (FpFnLE === undefined)
         FpFnLE = type === 'edwards';
@@ -5990,12 +4474,6 @@ function createKeygen(randomSecretKey, getPublicKey) {
 }
 //# sourceMappingURL=curve.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/abstract/edwards.js
-/**
- * Twisted Edwards curve. The formula is: ax\u00b2 + y\u00b2 = 1 + dx\u00b2y\u00b2.
- * For design rationale of types / exports, see weierstrass module documentation.
- * Untwisted Edwards curves exist, but they aren't used in real-world protocols.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -6036,10 +4514,6 @@ function edwards(params, extraOpts = {}) {
     // equation ax\u00b2 + y\u00b2 = 1 + dx\u00b2y\u00b2 should work for generator point.
     if (!isEdValidXY(Fp, CURVE, CURVE.Gx, CURVE.Gy))
         throw new Error('bad curve params: generator point');
-    /**
-     * Asserts coordinate is valid: 0 <= n < MASK.
-     * Coordinates >= Fp.ORDER are allowed for zip215.
-     */
     function acoord(title, n, banZero = false) {
         const min = banZero ? edwards_1n : edwards_0n;
         aInRange('coordinate ' + title, n, min, MASK);
@@ -6302,11 +4776,6 @@ function edwards(params, extraOpts = {}) {
     Point.BASE.precompute(8); // Enable precomputes. Slows down first publicKey computation by 20ms.
     return Point;
 }
-/**
- * Base class for prime-order points like Ristretto255 and Decaf448.
- * These points eliminate cofactor issues by representing equivalence classes
- * of Edwards curve points.
- */
 class PrimeEdwardsPoint {
     static BASE;
     static ZERO;
@@ -6376,9 +4845,6 @@ class PrimeEdwardsPoint {
         return this.init(this.ep.precompute(windowSize, isLazy));
     }
 }
-/**
- * Initializes EdDSA signatures over given Edwards curve.
- */
 function eddsa(Point, cHash, eddsaOpts = {}) {
     if (typeof cHash !== 'function')
         throw new Error('"hash" function param is required');
@@ -6416,14 +4882,12 @@ function eddsa(Point, cHash, eddsaOpts = {}) {
         const scalar = modN_LE(head); // The actual private scalar
         return { head, prefix, scalar };
     }
-    /** Convenience method that creates public key from scalar. RFC8032 5.1.5 */
     function getExtendedPublicKey(secretKey) {
         const { head, prefix, scalar } = getPrivateScalar(secretKey);
         const point = BASE.multiply(scalar); // Point on Edwards curve aka public key
         const pointBytes = point.toBytes();
         return { head, prefix, scalar, point, pointBytes };
     }
-    /** Calculates EdDSA pub key. RFC8032 5.1.5. */
     function getPublicKey(secretKey) {
         return getExtendedPublicKey(secretKey).pointBytes;
     }
@@ -6432,7 +4896,6 @@ function eddsa(Point, cHash, eddsaOpts = {}) {
         const msg = hashes_utils_concatBytes(...msgs);
         return modN_LE(cHash(domain(msg, hashes_utils_abytes(context, undefined, 'context'), !!prehash)));
     }
-    /** Signs message with secret key. RFC8032 5.1.6 */
     function sign(msg, secretKey, options = {}) {
         msg = hashes_utils_abytes(msg, undefined, 'message');
         if (prehash)
@@ -6449,10 +4912,6 @@ function eddsa(Point, cHash, eddsaOpts = {}) {
     }
     // verification rule is either zip215 or rfc8032 / nist186-5. Consult fromHex:
     const verifyOpts = { zip215: true };
-    /**
-     * Verifies EdDSA signature against message and public key. RFC8032 5.1.7.
-     * An extended group equation is checked.
-     */
     function verify(sig, msg, publicKey, options = verifyOpts) {
         const { context, zip215 } = options;
         const len = lengths.signature;
@@ -6512,15 +4971,6 @@ function eddsa(Point, cHash, eddsaOpts = {}) {
         randomSecretKey,
         isValidSecretKey,
         isValidPublicKey,
-        /**
-         * Converts ed public key to x public key. Uses formula:
-         * - ed25519:
-         *   - `(u, v) = ((1+y)/(1-y), sqrt(-486664)*u/x)`
-         *   - `(x, y) = (sqrt(-486664)*u/v, (u-1)/(u+1))`
-         * - ed448:
-         *   - `(u, v) = ((y-1)/(y+1), sqrt(156324)*u/x)`
-         *   - `(x, y) = (sqrt(156324)*u/v, (1+u)/(1-u))`
-         */
         toMontgomery(publicKey) {
             const { y } = Point.fromBytes(publicKey);
             const size = lengths.publicKey;
@@ -6580,10 +5030,6 @@ function normDST(DST) {
         throw new Error('DST must be Uint8Array or ascii string');
     return typeof DST === 'string' ? utils_asciiToBytes(DST) : DST;
 }
-/**
- * Produces a uniformly random byte string using a cryptographic hash function H that outputs b bits.
- * [RFC 9380 5.3.1](https://www.rfc-editor.org/rfc/rfc9380#section-5.3.1).
- */
 function expand_message_xmd(msg, DST, lenInBytes, H) {
     hashes_utils_abytes(msg);
     utils_asafenumber(lenInBytes);
@@ -6608,13 +5054,6 @@ function expand_message_xmd(msg, DST, lenInBytes, H) {
     const pseudo_random_bytes = hashes_utils_concatBytes(...b);
     return pseudo_random_bytes.slice(0, lenInBytes);
 }
-/**
- * Produces a uniformly random byte string using an extendable-output function (XOF) H.
- * 1. The collision resistance of H MUST be at least k bits.
- * 2. H MUST be an XOF that has been proved indifferentiable from
- *    a random oracle under a reasonable cryptographic assumption.
- * [RFC 9380 5.3.2](https://www.rfc-editor.org/rfc/rfc9380#section-5.3.2).
- */
 function expand_message_xof(msg, DST, lenInBytes, k, H) {
     abytes(msg);
     asafenumber(lenInBytes);
@@ -6635,14 +5074,6 @@ function expand_message_xof(msg, DST, lenInBytes, k, H) {
         .update(i2osp(DST.length, 1))
         .digest());
 }
-/**
- * Hashes arbitrary-length byte strings to a list of one or more elements of a finite field F.
- * [RFC 9380 5.2](https://www.rfc-editor.org/rfc/rfc9380#section-5.2).
- * @param msg a byte string containing the message to hash
- * @param count the number of elements of F to output
- * @param options `{DST: string, p: bigint, m: number, k: number, expand: 'xmd' | 'xof', hash: H}`, see above
- * @returns [u_0, ..., u_(count - 1)], a list of field elements.
- */
 function hash_to_field(msg, count, options) {
     validateObject(options, {
         p: 'bigint',
@@ -6699,7 +5130,6 @@ function isogenyMap(field, map) {
     };
 }
 const _DST_scalar = utils_asciiToBytes('HashToScalar-');
-/** Creates hash-to-curve methods from EC Point and mapToCurve function. See {@link H2CHasher}. */
 function hash_to_curve_createHasher(Point, mapToCurve, defaults) {
     if (typeof mapToCurve !== 'function')
         throw new Error('mapToCurve() must be defined');
@@ -6730,7 +5160,6 @@ function hash_to_curve_createHasher(Point, mapToCurve, defaults) {
             const u0 = map(u[0]);
             return clear(u0);
         },
-        /** See {@link H2CHasher} */
         mapToCurve(scalars) {
             // Curves with m=1 accept only single scalar
             if (defaults.m === 1) {
@@ -6757,12 +5186,6 @@ function hash_to_curve_createHasher(Point, mapToCurve, defaults) {
 }
 //# sourceMappingURL=hash-to-curve.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/abstract/montgomery.js
-/**
- * Montgomery curve methods. It's not really whole montgomery curve,
- * just bunch of very specific methods for X25519 / X448 from
- * [RFC 7748](https://www.rfc-editor.org/rfc/rfc7748)
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -6845,12 +5268,6 @@ function montgomery(curveDef) {
         x_3 = modP(x_3 + dummy); // x_3 = x_3 XOR dummy
         return { x_2, x_3 };
     }
-    /**
-     * Montgomery x-only multiplication ladder.
-     * @param pointU u coordinate (x) on Montgomery Curve 25519
-     * @param scalar by which the point would be multiplied
-     * @returns new Point on Montgomery curve
-     */
     function montgomeryLadder(u, scalar) {
         aInRange('u', u, montgomery_0n, P);
         aInRange('scalar', scalar, minScalar, maxScalar);
@@ -6911,13 +5328,6 @@ function montgomery(curveDef) {
 }
 //# sourceMappingURL=montgomery.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/ed25519.js
-/**
- * ed25519 Twisted Edwards curve with following addons:
- * - X25519 ECDH
- * - Ristretto cofactor elimination
- * - Elligator hash-to-group / point indistinguishability
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -7011,35 +5421,9 @@ function ed25519_domain(data, ctx, phflag) {
 function ed(opts) {
     return eddsa(ed25519_Point, hashes_sha2_sha512, Object.assign({ adjustScalarBytes }, opts));
 }
-/**
- * ed25519 curve with EdDSA signatures.
- * @example
- * ```js
- * import { ed25519 } from '@noble/curves/ed25519.js';
- * const { secretKey, publicKey } = ed25519.keygen();
- * // const publicKey = ed25519.getPublicKey(secretKey);
- * const msg = new TextEncoder().encode('hello noble');
- * const sig = ed25519.sign(msg, secretKey);
- * const isValid = ed25519.verify(sig, msg, pub); // ZIP215
- * // RFC8032 / FIPS 186-5
- * const isValid2 = ed25519.verify(sig, msg, pub, { zip215: false });
- * ```
- */
 const ed25519 = /* @__PURE__ */ ed({});
-/** Context version of ed25519 (ctx for domain separation). See {@link ed25519} */
 const ed25519ctx = /* @__PURE__ */ ed({ domain: ed25519_domain });
-/** Prehashed version of ed25519. See {@link ed25519} */
 const ed25519ph = /* @__PURE__ */ ed({ domain: ed25519_domain, prehash: hashes_sha2_sha512 });
-/**
- * ECDH using curve25519 aka x25519.
- * @example
- * ```js
- * import { x25519 } from '@noble/curves/ed25519.js';
- * const alice = x25519.keygen();
- * const bob = x25519.keygen();
- * const shared = x25519.getSharedSecret(alice.secretKey, bob.publicKey);
- * ```
- */
 const ed25519_x25519 = /* @__PURE__ */ (() => {
     const P = ed25519_CURVE_p;
     return montgomery({
@@ -7059,10 +5443,6 @@ const ed25519_x25519 = /* @__PURE__ */ (() => {
 const ELL2_C1 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => (ed25519_CURVE_p + ed25519_3n) / ed25519_8n)())); // 1. c1 = (q + 3) / 8       # Integer arithmetic
 const ELL2_C2 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => Fp.pow(ed25519_2n, ELL2_C1))())); // 2. c2 = 2^c1
 const ELL2_C3 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => Fp.sqrt(Fp.neg(Fp.ONE)))())); // 3. c3 = sqrt(-1)
-/**
- * RFC 9380 method `map_to_curve_elligator2_curve25519`. Experimental name: may be renamed later.
- * @private
- */
 // prettier-ignore
 function _map_to_curve_elligator2_curve25519(u) {
     const ELL2_C4 = (ed25519_CURVE_p - ed25519_5n) / ed25519_8n; // 4. c4 = (q - 5) / 8       # Integer arithmetic
@@ -7125,7 +5505,6 @@ function map_to_curve_elligator2_edwards25519(u) {
     const [xd_inv, yd_inv] = FpInvertBatch(Fp, [xd, yd], true); // batch division
     return { x: Fp.mul(xn, xd_inv), y: Fp.mul(yn, yd_inv) }; //  13. return (xn, xd, yn, yd)
 }
-/** Hashing to ed25519 points / field. RFC 9380 methods. */
 const ed25519_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createHasher(ed25519_Point, (scalars) => map_to_curve_elligator2_edwards25519(scalars[0]), {
     DST: 'edwards25519_XMD:SHA-512_ELL2_RO_',
     encodeDST: 'edwards25519_XMD:SHA-512_ELL2_NU_',
@@ -7149,11 +5528,6 @@ const D_MINUS_ONE_SQ = /* @__PURE__ */ BigInt('404408343463085368581010424693231
 const invertSqrt = (number) => uvRatio(ed25519_1n, number);
 const MAX_255B = /* @__PURE__ */ BigInt('0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff');
 const bytes255ToNumberLE = (bytes) => Fp.create(bytesToNumberLE(bytes) & MAX_255B);
-/**
- * Computes Elligator map for Ristretto255.
- * Described in [RFC9380](https://www.rfc-editor.org/rfc/rfc9380#appendix-B) and on
- * the [website](https://ristretto.group/formulas/elligator.html).
- */
 function calcElligatorRistrettoMap(r0) {
     const { d } = ed25519_CURVE;
     const P = ed25519_CURVE_p;
@@ -7178,15 +5552,6 @@ function calcElligatorRistrettoMap(r0) {
     const W3 = mod(ed25519_1n + s2); // 13
     return new ed25519_Point(mod(W0 * W3), mod(W2 * W1), mod(W1 * W3), mod(W0 * W2));
 }
-/**
- * Wrapper over Edwards Point for ristretto255.
- *
- * Each ed25519/EdwardsPoint has 8 different equivalent points. This can be
- * a source of bugs for protocols like ring signatures. Ristretto was created to solve this.
- * Ristretto point operates in X:Y:Z:T extended coordinates like EdwardsPoint,
- * but it should work in its own namespace: do not combine those two.
- * See [RFC9496](https://www.rfc-editor.org/rfc/rfc9496).
- */
 class _RistrettoPoint extends PrimeEdwardsPoint {
     // Do NOT change syntax: the following gymnastics is done,
     // because typescript strips comments, which makes bundlers disable tree-shaking.
@@ -7243,18 +5608,9 @@ class _RistrettoPoint extends PrimeEdwardsPoint {
             throw new Error('invalid ristretto255 encoding 2');
         return new _RistrettoPoint(new ed25519_Point(x, y, ed25519_1n, t));
     }
-    /**
-     * Converts ristretto-encoded string to ristretto point.
-     * Described in [RFC9496](https://www.rfc-editor.org/rfc/rfc9496#name-decode).
-     * @param hex Ristretto-encoded 32 bytes. Not every 32-byte string is valid ristretto encoding
-     */
     static fromHex(hex) {
         return _RistrettoPoint.fromBytes(hashes_utils_hexToBytes(hex));
     }
-    /**
-     * Encodes ristretto point to Uint8Array.
-     * Described in [RFC9496](https://www.rfc-editor.org/rfc/rfc9496#name-encode).
-     */
     toBytes() {
         let { X, Y, Z, T } = this.ep;
         const P = ed25519_CURVE_p;
@@ -7285,10 +5641,6 @@ class _RistrettoPoint extends PrimeEdwardsPoint {
             s = mod(-s);
         return Fp.toBytes(s); // 11
     }
-    /**
-     * Compares two Ristretto points.
-     * Described in [RFC9496](https://www.rfc-editor.org/rfc/rfc9496#name-equals).
-     */
     equals(other) {
         this.assertSame(other);
         const { X: X1, Y: Y1 } = this.ep;
@@ -7304,21 +5656,8 @@ class _RistrettoPoint extends PrimeEdwardsPoint {
     }
 }
 const ristretto255 = { Point: _RistrettoPoint };
-/** Hashing to ristretto255 points / field. RFC 9380 methods. */
 const ristretto255_hasher = {
     Point: _RistrettoPoint,
-    /**
-    * Spec: https://www.rfc-editor.org/rfc/rfc9380.html#name-hashing-to-ristretto255. Caveats:
-    * * There are no test vectors
-    * * encodeToCurve / mapToCurve is undefined
-    * * mapToCurve would be `calcElligatorRistrettoMap(scalars[0])`, not ristretto255_map!
-    * * hashToScalar is undefined too, so we just use OPRF implementation
-    * * We cannot re-use 'createHasher', because ristretto255_map is different algorithm/RFC
-      (os2ip -> bytes255ToNumberLE)
-    * * mapToCurve == calcElligatorRistrettoMap, hashToCurve == ristretto255_map
-    * * hashToScalar is undefined in RFC9380 for ristretto, we are using version from OPRF here, using bytes255ToNumblerLE will create different result if we use bytes255ToNumberLE as os2ip
-    * * current version is closest to spec.
-    */
     hashToCurve(msg, options) {
         // == 'hash_to_ristretto255'
         const DST = options?.DST || 'ristretto255_XMD:SHA-512_R255MAP_RO_';
@@ -7331,13 +5670,6 @@ const ristretto255_hasher = {
         const xmd = expand_message_xmd(msg, options.DST, 64, hashes_sha2_sha512);
         return Fn.create(bytesToNumberLE(xmd));
     },
-    /**
-     * HashToCurve-like construction based on RFC 9496 (Element Derivation).
-     * Converts 64 uniform random bytes into a curve point.
-     *
-     * WARNING: This represents an older hash-to-curve construction, preceding the finalization of RFC 9380.
-     * It was later reused as a component in the newer `hash_to_ristretto255` function defined in RFC 9380.
-     */
     deriveToCurve(bytes) {
         // https://www.rfc-editor.org/rfc/rfc9496.html#name-element-derivation
         hashes_utils_abytes(bytes, 64);
@@ -7348,7 +5680,6 @@ const ristretto255_hasher = {
         return new _RistrettoPoint(R1.add(R2));
     },
 };
-/** ristretto255 OPRF, defined in RFC 9497. */
 const ristretto255_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'ristretto255-SHA512',
     Point: _RistrettoPoint,
@@ -7356,12 +5687,6 @@ const ristretto255_oprf = /* @__PURE__ */ (/* unused pure expression or super */
     hashToGroup: ristretto255_hasher.hashToCurve,
     hashToScalar: ristretto255_hasher.hashToScalar,
 }))()));
-/**
- * Weird / bogus points, useful for debugging.
- * All 8 ed25519 points of 8-torsion subgroup can be generated from the point
- * T = `26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05`.
- * \u27e8T\u27e9 = { O, T, 2T, 3T, 4T, 5T, 6T, 7T }
- */
 const ED25519_TORSION_SUBGROUP = (/* unused pure expression or super */ null && ([
     '0100000000000000000000000000000000000000000000000000000000000000',
     'c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a',
@@ -7374,12 +5699,7 @@ const ED25519_TORSION_SUBGROUP = (/* unused pure expression or super */ null && 
 ]));
 //# sourceMappingURL=ed25519.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/hmac.js
-/**
- * HMAC: RFC2104 message authentication code.
- * @module
- */
 
-/** Internal class for HMAC. */
 class hmac_HMAC {
     oHash;
     iHash;
@@ -7451,46 +5771,10 @@ class hmac_HMAC {
         this.iHash.destroy();
     }
 }
-/**
- * HMAC: RFC2104 message authentication code.
- * @param hash - function that would be used e.g. sha256
- * @param key - message key
- * @param message - message data
- * @example
- * import { hmac } from '@noble/hashes/hmac';
- * import { sha256 } from '@noble/hashes/sha2';
- * const mac1 = hmac(sha256, 'key', 'message');
- */
 const hashes_hmac_hmac = (hash, key, message) => new hmac_HMAC(hash, key).update(message).digest();
 hashes_hmac_hmac.create = (hash, key) => new hmac_HMAC(hash, key);
 //# sourceMappingURL=hmac.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/abstract/weierstrass.js
-/**
- * Short Weierstrass curve methods. The formula is: y\u00b2 = x\u00b3 + ax + b.
- *
- * ### Design rationale for types
- *
- * * Interaction between classes from different curves should fail:
- *   `k256.Point.BASE.add(p256.Point.BASE)`
- * * For this purpose we want to use `instanceof` operator, which is fast and works during runtime
- * * Different calls of `curve()` would return different classes -
- *   `curve(params) !== curve(params)`: if somebody decided to monkey-patch their curve,
- *   it won't affect others
- *
- * TypeScript can't infer types for classes created inside a function. Classes is one instance
- * of nominative types in TypeScript and interfaces only check for shape, so it's hard to create
- * unique type for every function call.
- *
- * We can use generic types via some param, like curve opts, but that would:
- *     1. Enable interaction between `curve(params)` and `curve(params)` (curves of same params)
- *     which is hard to debug.
- *     2. Params can be generic and we can't enforce them to be constant value:
- *     if somebody creates curve from non-constant params,
- *     it would be allowed to interact with other curves with non-constant params
- *
- * @todo https://www.typescriptlang.org/docs/handbook/release-notes/typescript-2-7.html#unique-symbol
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -7499,9 +5783,6 @@ hashes_hmac_hmac.create = (hash, key) => new hmac_HMAC(hash, key);
 
 // We construct basis in such way that den is always positive and equals n, but num sign depends on basis (not on secret value)
 const divNearest = (num, den) => (num + (num >= 0 ? den : -den) / weierstrass_2n) / den;
-/**
- * Splits scalar for GLV endomorphism.
- */
 function _splitEndoScalar(k, basis, n) {
     // Split scalar into two such that part is ~half bits: `abs(part) < sqrt(N)`
     // Since part can be negative, we need to do this on point.
@@ -7549,13 +5830,6 @@ class DERErr extends Error {
         super(m);
     }
 }
-/**
- * ASN.1 DER encoding utilities. ASN is very complex & fragile. Format:
- *
- *     [0x30 (SEQUENCE), bytelength, 0x02 (INTEGER), intLength, R, 0x02 (INTEGER), intLength, S]
- *
- * Docs: https://letsencrypt.org/docs/a-warm-welcome-to-asn1-and-der/, https://luca.ntop.org/Teaching/Appunti/asn1.html
- */
 const DER = {
     // asn.1 DER encoding utils
     Err: DERErr,
@@ -7663,25 +5937,6 @@ const DER = {
 // Be friendly to bad ECMAScript parsers by not using bigint literals
 // prettier-ignore
 const weierstrass_0n = BigInt(0), weierstrass_1n = BigInt(1), weierstrass_2n = BigInt(2), weierstrass_3n = BigInt(3), weierstrass_4n = BigInt(4);
-/**
- * Creates weierstrass Point constructor, based on specified curve options.
- *
- * See {@link WeierstrassOpts}.
- *
- * @example
-```js
-const opts = {
-  p: 0xfffffffffffffffffffffffffffffffeffffac73n,
-  n: 0x100000000000000000001b8fa16dfab9aca16b6b3n,
-  h: 1n,
-  a: 0n,
-  b: 7n,
-  Gx: 0x3b4c382ce37aa192a4019e763036f4f5dd4d7ebbn,
-  Gy: 0x938cf935318fdced6bc28286531733c3f03c4feen,
-};
-const secp160k1_Point = weierstrass(opts);
-```
- */
 function weierstrass_weierstrass(params, extraOpts = {}) {
     const validated = createCurveFields('weierstrass', params, extraOpts);
     const { Fp, Fn } = validated;
@@ -7769,7 +6024,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
         return Fp.add(Fp.add(x3, Fp.mul(x, CURVE.a)), CURVE.b); // x\u00b3 + a * x + b
     }
     // TODO: move top-level
-    /** Checks whether equation holds for given x, y: y\u00b2 == x\u00b3 + ax + b */
     function isValidXY(x, y) {
         const left = Fp.sqr(y); // y\u00b2
         const right = weierstrassEquation(x); // x\u00b3 + ax + b
@@ -7785,7 +6039,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
     const _27b2 = Fp.mul(Fp.sqr(CURVE.b), BigInt(27));
     if (Fp.is0(Fp.add(_4a3, _27b2)))
         throw new Error('bad curve params: a or b');
-    /** Asserts coordinate is valid: 0 <= n < Fp.ORDER. */
     function acoord(title, n, banZero = false) {
         if (!Fp.isValid(n) || (banZero && Fp.is0(n)))
             throw new Error(`bad point coordinate ${title}`);
@@ -7850,11 +6103,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
         k2p = negateCt(k2neg, k2p);
         return k1p.add(k2p);
     }
-    /**
-     * Projective Point works in 3d / projective (homogeneous) coordinates:(X, Y, Z) \u220b (x=X/Z, y=Y/Z).
-     * Default Point works in 2d / affine coordinates: (x, y).
-     * We're doing calculations in projective, because its operations don't require costly inversion.
-     */
     class Point {
         // base / generator point
         static BASE = new Point(CURVE.Gx, CURVE.Gy, Fp.ONE);
@@ -7867,7 +6115,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
         X;
         Y;
         Z;
-        /** Does NOT validate if the point is valid. Use `.assertValidity()`. */
         constructor(X, Y, Z) {
             this.X = acoord('x', X);
             this.Y = acoord('y', Y, true);
@@ -7877,7 +6124,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
         static CURVE() {
             return CURVE;
         }
-        /** Does NOT validate if the point is valid. Use `.assertValidity()`. */
         static fromAffine(p) {
             const { x, y } = p || {};
             if (!p || !Fp.isValid(x) || !Fp.isValid(y))
@@ -7903,12 +6149,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
         get y() {
             return this.toAffine().y;
         }
-        /**
-         *
-         * @param windowSize
-         * @param isLazy true will defer table computation until the first multiplication
-         * @returns
-         */
         precompute(windowSize = 8, isLazy = true) {
             wnaf.createCache(this, windowSize);
             if (!isLazy)
@@ -7916,7 +6156,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
             return this;
         }
         // TODO: return `this`
-        /** A point on curve is valid if it conforms to equation. */
         assertValidity() {
             assertValidMemo(this);
         }
@@ -7926,7 +6165,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
                 throw new Error("Field doesn't support isOdd");
             return !Fp.isOdd(y);
         }
-        /** Compare one point to another. */
         equals(other) {
             aprjpoint(other);
             const { X: X1, Y: Y1, Z: Z1 } = this;
@@ -7935,7 +6173,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
             const U2 = Fp.eql(Fp.mul(Y1, Z2), Fp.mul(Y2, Z1));
             return U1 && U2;
         }
-        /** Flips point to one corresponding to (x, -y) in Affine coordinates. */
         negate() {
             return new Point(this.X, Fp.neg(this.Y), this.Z);
         }
@@ -8040,22 +6277,12 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
         is0() {
             return this.equals(Point.ZERO);
         }
-        /**
-         * Constant time multiplication.
-         * Uses wNAF method. Windowed method may be 10% faster,
-         * but takes 2x longer to generate and consumes 2x memory.
-         * Uses precomputes when available.
-         * Uses endomorphism for Koblitz curves.
-         * @param scalar by which the point would be multiplied
-         * @returns New point
-         */
         multiply(scalar) {
             const { endo } = extraOpts;
             if (!Fn.isValidNot0(scalar))
                 throw new Error('invalid scalar: out of range'); // 0 is invalid
             let point, fake; // Fake point is used to const-time mult
             const mul = (n) => wnaf.cached(this, n, (p) => normalizeZ(Point, p));
-            /** See docs for {@link EndomorphismOpts} */
             if (endo) {
                 const { k1neg, k1, k2neg, k2 } = splitEndoScalarN(scalar);
                 const { p: k1p, f: k1f } = mul(k1);
@@ -8071,11 +6298,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
             // Normalize `z` for both points, but return only real one
             return normalizeZ(Point, [point, fake])[0];
         }
-        /**
-         * Non-constant-time multiplication. Uses double-and-add algorithm.
-         * It's faster, but should only be used when you don't care about
-         * an exposed secret key e.g. sig verification, which works over *public* keys.
-         */
         multiplyUnsafe(sc) {
             const { endo } = extraOpts;
             const p = this;
@@ -8098,17 +6320,9 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
                 return wnaf.unsafe(p, sc);
             }
         }
-        /**
-         * Converts Projective point to affine (x, y) coordinates.
-         * @param invertedZ Z^-1 (inverted zero) - optional, precomputation is useful for invertBatch
-         */
         toAffine(invertedZ) {
             return toAffineMemo(this, invertedZ);
         }
-        /**
-         * Checks whether Point is free of torsion elements (is in prime subgroup).
-         * Always torsion-free for cofactor=1 curves.
-         */
         isTorsionFree() {
             const { isTorsionFree } = extraOpts;
             if (cofactor === weierstrass_1n)
@@ -8150,15 +6364,6 @@ function weierstrass_weierstrass(params, extraOpts = {}) {
 function pprefix(hasEvenY) {
     return Uint8Array.of(hasEvenY ? 0x02 : 0x03);
 }
-/**
- * Implementation of the Shallue and van de Woestijne method for any weierstrass curve.
- * TODO: check if there is a way to merge this with uvRatio in Edwards; move to modular.
- * b = True and y = sqrt(u / v) if (u / v) is square in F, and
- * b = False and y = sqrt(Z * (u / v)) otherwise.
- * @param Fp
- * @param Z
- * @returns
- */
 function SWUFpSqrtRatio(Fp, Z) {
     // Generic implementation
     const q = Fp.ORDER;
@@ -8228,10 +6433,6 @@ function SWUFpSqrtRatio(Fp, Z) {
     // if (Fp.ORDER % _8n === _5n) // sqrt_ratio_5mod8
     return sqrtRatio;
 }
-/**
- * Simplified Shallue-van de Woestijne-Ulas Method
- * https://www.rfc-editor.org/rfc/rfc9380#section-6.6.2
- */
 function weierstrass_mapToCurveSimpleSWU(Fp, opts) {
     validateField(Fp);
     const { A, B, Z } = opts;
@@ -8283,10 +6484,6 @@ function getWLengths(Fp, Fn) {
         signature: 2 * Fn.BYTES,
     };
 }
-/**
- * Sometimes users only need getPublicKey, getSharedSecret, and secret key handling.
- * This helper ensures no signature functionality is present. Less code, smaller bundle size.
- */
 function ecdh(Point, ecdhOpts = {}) {
     const { Fn } = Point;
     const randomBytes_ = ecdhOpts.randomBytes || hashes_utils_randomBytes;
@@ -8314,24 +6511,12 @@ function ecdh(Point, ecdhOpts = {}) {
             return false;
         }
     }
-    /**
-     * Produces cryptographically secure secret key from random of size
-     * (groupLen + ceil(groupLen / 2)) with modulo bias being negligible.
-     */
     function randomSecretKey(seed = randomBytes_(lengths.seed)) {
         return mapHashToField(hashes_utils_abytes(seed, lengths.seed, 'seed'), Fn.ORDER);
     }
-    /**
-     * Computes public key for a secret key. Checks for validity of the secret key.
-     * @param isCompressed whether to return compact (default), or full key
-     * @returns Public key, full when isCompressed=false; short when isCompressed=true
-     */
     function getPublicKey(secretKey, isCompressed = true) {
         return Point.BASE.multiply(Fn.fromBytes(secretKey)).toBytes(isCompressed);
     }
-    /**
-     * Quick and dirty check for item being public key. Does not validate hex, or being on-curve.
-     */
     function isProbPub(item) {
         const { secretKey, publicKey, publicKeyUncompressed } = lengths;
         if (!hashes_utils_isBytes(item))
@@ -8341,14 +6526,6 @@ function ecdh(Point, ecdhOpts = {}) {
         const l = hashes_utils_abytes(item, undefined, 'key').length;
         return l === publicKey || l === publicKeyUncompressed;
     }
-    /**
-     * ECDH (Elliptic Curve Diffie Hellman).
-     * Computes shared public key from secret key A and public key B.
-     * Checks: 1) secret key validity 2) shared key is on-curve.
-     * Does NOT hash the result.
-     * @param isCompressed whether to return compact (default), or full key
-     * @returns shared public key
-     */
     function getSharedSecret(secretKeyA, publicKeyB, isCompressed = true) {
         if (isProbPub(secretKeyA) === true)
             throw new Error('first arg must be private key');
@@ -8366,21 +6543,6 @@ function ecdh(Point, ecdhOpts = {}) {
     const keygen = createKeygen(randomSecretKey, getPublicKey);
     return Object.freeze({ getPublicKey, getSharedSecret, keygen, Point, utils, lengths });
 }
-/**
- * Creates ECDSA signing interface for given elliptic curve `Point` and `hash` function.
- *
- * @param Point created using {@link weierstrass} function
- * @param hash used for 1) message prehash-ing 2) k generation in `sign`, using hmac_drbg(hash)
- * @param ecdsaOpts rarely needed, see {@link ECDSAOpts}
- *
- * @example
- * ```js
- * const p256_Point = weierstrass(...);
- * const p256_sha256 = ecdsa(p256_Point, sha256);
- * const p256_sha224 = ecdsa(p256_Point, sha224);
- * const p256_sha224_r = ecdsa(p256_Point, sha224, { randomBytes: (length) => { ... } });
- * ```
- */
 function weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
     utils_ahash(hash);
     utils_validateObject(ecdsaOpts, {}, {
@@ -8430,9 +6592,6 @@ function weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         const sizer = format === 'compact' ? size : format === 'recovered' ? size + 1 : undefined;
         return hashes_utils_abytes(bytes, sizer);
     }
-    /**
-     * ECDSA signature with its (r, s) properties. Supports compact, recovered & DER representations.
-     */
     class Signature {
         r;
         s;
@@ -8538,7 +6697,6 @@ function weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         };
     // Pads output with zero as per spec
     const ORDER_MASK = utils_bitMask(fnBits);
-    /** Converts to bytes. Checks if num in `[0..ORDER_MASK-1]` e.g.: `[0..2^256-1]`. */
     function int2octets(num) {
         // IMPORTANT: the check ensures working for case `Fn.BYTES != Fn.BITS * 8`
         aInRange('num < 2^' + fnBits, num, weierstrass_0n, ORDER_MASK);
@@ -8548,14 +6706,6 @@ function weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         hashes_utils_abytes(message, undefined, 'message');
         return prehash ? hashes_utils_abytes(hash(message), undefined, 'prehashed message') : message;
     }
-    /**
-     * Steps A, D of RFC6979 3.2.
-     * Creates RFC6979 seed; converts msg/privKey to numbers.
-     * Used only in sign, not in verify.
-     *
-     * Warning: we cannot assume here that message has same amount of bytes as curve order,
-     * this will be invalid at least for P521. Also it can be bigger for P224 + SHA256.
-     */
     function prepSig(message, secretKey, opts) {
         const { lowS, prehash, extraEntropy } = validateSigOpts(opts, defaultSigOpts);
         message = validateMsgAndHash(message, prehash); // RFC6979 3.2 A: h1 = H(m)
@@ -8608,36 +6758,12 @@ function weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         }
         return { seed, k2sig };
     }
-    /**
-     * Signs message hash with a secret key.
-     *
-     * ```
-     * sign(m, d) where
-     *   k = rfc6979_hmac_drbg(m, d)
-     *   (x, y) = G \u00d7 k
-     *   r = x mod n
-     *   s = (m + dr) / k mod n
-     * ```
-     */
     function sign(message, secretKey, opts = {}) {
         const { seed, k2sig } = prepSig(message, secretKey, opts); // Steps A, D of RFC6979 3.2.
         const drbg = createHmacDrbg(hash.outputLen, Fn.BYTES, hmac);
         const sig = drbg(seed, k2sig); // Steps B, C, D, E, F, G
         return sig.toBytes(opts.format);
     }
-    /**
-     * Verifies a signature against message and public key.
-     * Rejects lowS signatures by default: see {@link ECDSAVerifyOpts}.
-     * Implements section 4.1.4 from https://www.secg.org/sec1-v2.pdf:
-     *
-     * ```
-     * verify(r, s, h, P) where
-     *   u1 = hs^-1 mod n
-     *   u2 = rs^-1 mod n
-     *   R = u1\u22c5G + u2\u22c5P
-     *   mod(R.x, n) == r
-     * ```
-     */
     function verify(signature, message, publicKey, opts = {}) {
         const { lowS, prehash, format } = validateSigOpts(opts, defaultSigOpts);
         publicKey = hashes_utils_abytes(publicKey, undefined, 'publicKey');
@@ -8688,11 +6814,6 @@ function weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
 }
 //# sourceMappingURL=weierstrass.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/curves/nist.js
-/**
- * Internal module for NIST P256, P384, P521 curves.
- * Do not use for now.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -8736,23 +6857,7 @@ function createSWU(Point, opts) {
 }
 // NIST P256
 const p256_Point = /* @__PURE__ */ weierstrass_weierstrass(p256_CURVE);
-/**
- * NIST P256 (aka secp256r1, prime256v1) curve, ECDSA and ECDH methods.
- * Hashes inputs with sha256 by default.
- *
- * @example
- * ```js
- * import { p256 } from '@noble/curves/nist.js';
- * const { secretKey, publicKey } = p256.keygen();
- * // const publicKey = p256.getPublicKey(secretKey);
- * const msg = new TextEncoder().encode('hello noble');
- * const sig = p256.sign(msg, secretKey);
- * const isValid = p256.verify(sig, msg, publicKey);
- * // const sigKeccak = p256.sign(keccak256(msg), secretKey, { prehash: false });
- * ```
- */
 const p256 = /* @__PURE__ */ weierstrass_ecdsa(p256_Point, hashes_sha2_sha256);
-/** Hashing / encoding to p256 points / field. RFC 9380 methods. */
 const p256_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => {
     return createHasher(p256_Point, createSWU(p256_Point, {
         A: p256_CURVE.a,
@@ -8768,7 +6873,6 @@ const p256_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null 
         hash: sha256,
     });
 })()));
-/** p256 OPRF, defined in RFC 9497. */
 const p256_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'P256-SHA256',
     Point: p256_Point,
@@ -8778,9 +6882,7 @@ const p256_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null &&
 }))()));
 // NIST P384
 const p384_Point = /* @__PURE__ */ weierstrass_weierstrass(p384_CURVE);
-/** NIST P384 (aka secp384r1) curve, ECDSA and ECDH methods. Hashes inputs with sha384 by default. */
 const nist_p384 = /* @__PURE__ */ weierstrass_ecdsa(p384_Point, hashes_sha2_sha384);
-/** Hashing / encoding to p384 points / field. RFC 9380 methods. */
 const p384_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => {
     return createHasher(p384_Point, createSWU(p384_Point, {
         A: p384_CURVE.a,
@@ -8796,7 +6898,6 @@ const p384_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null 
         hash: sha384,
     });
 })()));
-/** p384 OPRF, defined in RFC 9497. */
 const p384_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'P384-SHA384',
     Point: p384_Point,
@@ -8807,9 +6908,7 @@ const p384_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null &&
 // NIST P521
 const Fn521 = /* @__PURE__ */ (() => Field(p521_CURVE.n, { allowedLengths: [65, 66] }))();
 const p521_Point = /* @__PURE__ */ weierstrass_weierstrass(p521_CURVE, { Fn: Fn521 });
-/** NIST P521 (aka secp521r1) curve, ECDSA and ECDH methods. Hashes inputs with sha512 by default. */
 const p521 = /* @__PURE__ */ (/* unused pure expression or super */ null && (ecdsa(p521_Point, sha512)));
-/** Hashing / encoding to p521 points / field. RFC 9380 methods. */
 const p521_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => {
     return createHasher(p521_Point, createSWU(p521_Point, {
         A: p521_CURVE.a,
@@ -8825,7 +6924,6 @@ const p521_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null 
         hash: sha512,
     });
 })()));
-/** p521 OPRF, defined in RFC 9497. */
 const p521_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'P521-SHA512',
     Point: p521_Point,
@@ -8835,20 +6933,8 @@ const p521_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null &&
 }))()));
 //# sourceMappingURL=nist.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/hkdf.js
-/**
- * HKDF (RFC 5869): extract + expand in one step.
- * See https://soatok.blog/2021/11/17/understanding-hkdf/.
- * @module
- */
 
 
-/**
- * HKDF-extract from spec. Less important part. `HKDF-Extract(IKM, salt) -> PRK`
- * Arguments position differs from spec (IKM is first one, since it is not optional)
- * @param hash - hash function that would be used (e.g. sha256)
- * @param ikm - input keying material, the initial key
- * @param salt - optional salt value (a non-secret random value)
- */
 function hashes_hkdf_extract(hash, ikm, salt) {
     utils_ahash(hash);
     // NOTE: some libraries treat zero-length array as 'not provided';
@@ -8860,13 +6946,6 @@ function hashes_hkdf_extract(hash, ikm, salt) {
 }
 const hkdf_HKDF_COUNTER = /* @__PURE__ */ Uint8Array.of(0);
 const hkdf_EMPTY_BUFFER = /* @__PURE__ */ Uint8Array.of();
-/**
- * HKDF-expand from the spec. The most important part. `HKDF-Expand(PRK, info, L) -> OKM`
- * @param hash - hash function that would be used (e.g. sha256)
- * @param prk - a pseudorandom key of at least HashLen octets (usually, the output from the extract step)
- * @param info - optional context and application specific information (can be a zero-length string)
- * @param length - length of output keying material in bytes
- */
 function hkdf_expand(hash, prk, info, length = 32) {
     utils_ahash(hash);
     hashes_utils_anumber(length, 'length');
@@ -8900,37 +6979,9 @@ function hkdf_expand(hash, prk, info, length = 32) {
     hashes_utils_clean(T, hkdf_HKDF_COUNTER);
     return okm.slice(0, length);
 }
-/**
- * HKDF (RFC 5869): derive keys from an initial input.
- * Combines hkdf_extract + hkdf_expand in one step
- * @param hash - hash function that would be used (e.g. sha256)
- * @param ikm - input keying material, the initial key
- * @param salt - optional salt value (a non-secret random value)
- * @param info - optional context and application specific information (can be a zero-length string)
- * @param length - length of output keying material in bytes
- * @example
- * import { hkdf } from '@noble/hashes/hkdf';
- * import { sha256 } from '@noble/hashes/sha2';
- * import { randomBytes } from '@noble/hashes/utils';
- * const inputKey = randomBytes(32);
- * const salt = randomBytes(32);
- * const info = 'application-key';
- * const hk1 = hkdf(sha256, inputKey, salt, info, 32);
- */
 const hkdf_hkdf = (hash, ikm, salt, info, length) => hkdf_expand(hash, hashes_hkdf_extract(hash, ikm, salt), info, length);
 //# sourceMappingURL=hkdf.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/node_modules/@noble/hashes/sha3.js
-/**
- * SHA3 (keccak) hash function, based on a new "Sponge function" design.
- * Different from older hashes, the internal state is bigger than output size.
- *
- * Check out [FIPS-202](https://nvlpubs.nist.gov/nistpubs/FIPS/NIST.FIPS.202.pdf),
- * [Website](https://keccak.team/keccak.html),
- * [the differences between SHA-3 and Keccak](https://crypto.stackexchange.com/questions/15727/what-are-the-key-differences-between-the-draft-sha-3-standard-and-the-keccak-sub).
- *
- * Check out `sha3-addons` module for cSHAKE, k12, and others.
- * @module
- */
 
 // prettier-ignore
 
@@ -8967,7 +7018,6 @@ const SHA3_IOTA_L = IOTAS[1];
 // Left rotation (without 0, 32, 64)
 const rotlH = (h, l, s) => (s > 32 ? _u64_rotlBH(h, l, s) : _u64_rotlSH(h, l, s));
 const rotlL = (h, l, s) => (s > 32 ? _u64_rotlBL(h, l, s) : _u64_rotlSL(h, l, s));
-/** `keccakf1600` internal function, additionally allows to adjust round count. */
 function keccakP(s, rounds = 24) {
     const B = new Uint32Array(5 * 2);
     // NOTE: all indices are x2 since we store state as u32 instead of u64 (bigints to slow in js)
@@ -9013,7 +7063,6 @@ function keccakP(s, rounds = 24) {
     }
     hashes_utils_clean(B);
 }
-/** Keccak sponge function. */
 class Keccak {
     state;
     pos = 0;
@@ -9136,40 +7185,28 @@ class Keccak {
     }
 }
 const genKeccak = (suffix, blockLen, outputLen, info = {}) => hashes_utils_createHasher(() => new Keccak(blockLen, suffix, outputLen), info);
-/** SHA3-224 hash function. */
 const sha3_224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (genKeccak(0x06, 144, 28, 
 /* @__PURE__ */ oidNist(0x07))));
-/** SHA3-256 hash function. Different from keccak-256. */
 const sha3_256 = /* @__PURE__ */ genKeccak(0x06, 136, 32, 
 /* @__PURE__ */ hashes_utils_oidNist(0x08));
-/** SHA3-384 hash function. */
 const sha3_384 = /* @__PURE__ */ (/* unused pure expression or super */ null && (genKeccak(0x06, 104, 48, 
 /* @__PURE__ */ oidNist(0x09))));
-/** SHA3-512 hash function. */
 const sha3_512 = /* @__PURE__ */ genKeccak(0x06, 72, 64, 
 /* @__PURE__ */ hashes_utils_oidNist(0x0a));
-/** keccak-224 hash function. */
 const keccak_224 = /* @__PURE__ */ (/* unused pure expression or super */ null && (genKeccak(0x01, 144, 28)));
-/** keccak-256 hash function. Different from SHA3-256. */
 const keccak_256 = /* @__PURE__ */ (/* unused pure expression or super */ null && (genKeccak(0x01, 136, 32)));
-/** keccak-384 hash function. */
 const keccak_384 = /* @__PURE__ */ (/* unused pure expression or super */ null && (genKeccak(0x01, 104, 48)));
-/** keccak-512 hash function. */
 const keccak_512 = /* @__PURE__ */ (/* unused pure expression or super */ null && (genKeccak(0x01, 72, 64)));
 const genShake = (suffix, blockLen, outputLen, info = {}) => hashes_utils_createHasher((opts = {}) => new Keccak(blockLen, suffix, opts.dkLen === undefined ? outputLen : opts.dkLen, true), info);
-/** SHAKE128 XOF with 128-bit security. */
 const shake128 = 
 /* @__PURE__ */
 genShake(0x1f, 168, 16, /* @__PURE__ */ hashes_utils_oidNist(0x0b));
-/** SHAKE256 XOF with 256-bit security. */
 const sha3_shake256 = 
 /* @__PURE__ */
 genShake(0x1f, 136, 32, /* @__PURE__ */ hashes_utils_oidNist(0x0c));
-/** SHAKE128 XOF with 256-bit output (NIST version). */
 const shake128_32 = 
 /* @__PURE__ */
 (/* unused pure expression or super */ null && (genShake(0x1f, 168, 32, /* @__PURE__ */ oidNist(0x0b))));
-/** SHAKE256 XOF with 512-bit output (NIST version). */
 const shake256_64 = 
 /* @__PURE__ */
 (/* unused pure expression or super */ null && (genShake(0x1f, 136, 64, /* @__PURE__ */ oidNist(0x0c))));
@@ -9181,7 +7218,6 @@ function checkU32(n) {
         throw new Error('wrong u32 integer:' + n);
     return n;
 }
-/** Checks if integer is in form of `1 << X` */
 function isPowerOfTwo(x) {
     checkU32(x);
     return (x & (x - 1)) === 0 && x !== 0;
@@ -9199,16 +7235,10 @@ function reverseBits(n, bits) {
         reversed = (reversed << 1) | (n & 1);
     return reversed;
 }
-/** Similar to `bitLen(x)-1` but much faster for small integers, like indices */
 function log2(n) {
     checkU32(n);
     return 31 - Math.clz32(n);
 }
-/**
- * Moves lowest bit to highest position, which at first step splits
- * array on even and odd indices, then it applied again to each part,
- * which is core of fft
- */
 function bitReversalInplace(values) {
     const n = values.length;
     if (n < 2 || !isPowerOfTwo(n))
@@ -9234,7 +7264,6 @@ function findGenerator(field) {
         ;
     return G;
 }
-/** We limit roots up to 2**31, which is a lot: 2-billion polynomimal should be rare. */
 function rootsOfUnity(field, generator) {
     // Factor field.ORDER-1 as oddFactor * 2^powerOfTwo
     let oddFactor = field.ORDER - fft_1n;
@@ -9305,22 +7334,6 @@ function rootsOfUnity(field, generator) {
         },
     };
 }
-/**
- * Constructs different flavors of FFT. radix2 implementation of low level mutating API. Flavors:
- *
- * - DIT (Decimation-in-Time): Bottom-Up (leaves -> root), Cool-Turkey
- * - DIF (Decimation-in-Frequency): Top-Down (root -> leaves), Gentleman\u2013Sande
- *
- * DIT takes brp input, returns natural output.
- * DIF takes natural input, returns brp output.
- *
- * The output is actually identical. Time / frequence distinction is not meaningful
- * for Polynomial multiplication in fields.
- * Which means if protocol supports/needs brp output/inputs, then we can skip this step.
- *
- * Cyclic NTT: Rq = Zq[x]/(x^n-1). butterfly_DIT+loop_DIT OR butterfly_DIF+loop_DIT, roots are omega
- * Negacyclic NTT: Rq = Zq[x]/(x^n+1). butterfly_DIT+loop_DIF, at least for mlkem / mldsa
- */
 const FFTCore = (F, coreOpts) => {
     const { N, roots, dit, invertButterflies = false, skipStages = 0, brp = true } = coreOpts;
     const bits = log2(N);
@@ -9371,10 +7384,6 @@ const FFTCore = (F, coreOpts) => {
         return values;
     };
 };
-/**
- * NTT aka FFT over finite field (NOT over complex numbers).
- * Naming mirrors other libraries.
- */
 function FFT(roots, opts) {
     const getLoop = (N, roots, brpInput = false, brpOutput = false) => {
         if (brpInput && brpOutput) {
@@ -9602,10 +7611,6 @@ function poly(field, roots, create, fft, length) {
 }
 //# sourceMappingURL=fft.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/utils.js
-/**
- * Utilities for hex, bytearray and number handling.
- * @module
- */
 /*! noble-post-quantum - MIT License (c) 2024 Paul Miller (paulmillr.com) */
 
 
@@ -9741,10 +7746,6 @@ function getMessagePrehash(hash, msg, ctx = EMPTY) {
 }
 //# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/_crystals.js
-/**
- * Internal methods for lattice-based ML-KEM and ML-DSA.
- * @module
- */
 /*! noble-post-quantum - MIT License (c) 2024 Paul Miller (paulmillr.com) */
 
 
@@ -9872,33 +7873,11 @@ const XOF128 = /* @__PURE__ */ createXofShake(shake128);
 const XOF256 = /* @__PURE__ */ (/* unused pure expression or super */ null && (createXofShake(shake256)));
 //# sourceMappingURL=_crystals.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/ml-kem.js
-/**
- * ML-KEM: Module Lattice-based Key Encapsulation Mechanism from
- * [FIPS-203](https://csrc.nist.gov/pubs/fips/203/ipd). A.k.a. CRYSTALS-Kyber.
- *
- * Key encapsulation is similar to DH / ECDH (think X25519), with important differences:
- * * Unlike in ECDH, we can't verify if it was "Bob" who've sent the shared secret
- * * Unlike ECDH, it is probabalistic and relies on quality of randomness (CSPRNG).
- * * Decapsulation never throws an error, even when shared secret was
- *   encrypted by a different public key. It will just return a different shared secret.
- *
- * There are some concerns with regards to security: see
- * [djb blog](https://blog.cr.yp.to/20231003-countcorrectly.html) and
- * [mailing list](https://groups.google.com/a/list.nist.gov/g/pqc-forum/c/W2VOzy0wz_E).
- *
- * Has similar internals to ML-DSA, but their keys and params are different.
- *
- * Check out [official site](https://www.pq-crystals.org/kyber/resources.shtml),
- * [repo](https://github.com/pq-crystals/kyber),
- * [spec](https://datatracker.ietf.org/doc/draft-cfrg-schwabe-kyber/).
- * @module
- */
 /*! noble-post-quantum - MIT License (c) 2024 Paul Miller (paulmillr.com) */
 
 
 
 
-/** Key encapsulation mechanism interface */
 const N = 256; // Kyber (not FIPS-203) supports different lengths, but all std modes were using 256
 const Q = 3329; // 13*(2**8)+1, modulo prime
 const F = 3303; // 3303 \u2261 128**(\u22121) mod q (FIPS-203)
@@ -9912,7 +7891,6 @@ const { mod: ml_kem_mod, nttZetas, NTT, bitsCoder } = genCrystals({
     brvBits: 7,
     isKyber: true,
 });
-/** Internal params of ML-KEM versions */
 // prettier-ignore
 const PARAMS = {
     512: { N, Q, K: 2, ETA1: 3, ETA2: 2, du: 10, dv: 4, RBGstrength: 128 },
@@ -10181,97 +8159,20 @@ const opts = {
     XOF: XOF128,
     PRF: shakePRF,
 };
-/** ML-KEM-512 for 128-bit security level. Not recommended after 2030, as per ASD. */
 const ml_kem512 = /* @__PURE__ */ createKyber({
     ...opts,
     ...PARAMS[512],
 });
-/** ML-KEM-768, for 192-bit security level. Not recommended after 2030, as per ASD. */
 const ml_kem768 = /* @__PURE__ */ createKyber({
     ...opts,
     ...PARAMS[768],
 });
-/** ML-KEM-1024 for 256-bit security level. OK after 2030, as per ASD. */
 const ml_kem_ml_kem1024 = /* @__PURE__ */ createKyber({
     ...opts,
     ...PARAMS[1024],
 });
 //# sourceMappingURL=ml-kem.js.map
 ;// CONCATENATED MODULE: ./node_modules/@noble/post-quantum/hybrid.js
-/**
- * Post-Quantum Hybrid Cryptography
- *
- * The current implementation is flawed and likely redundant. We should offer
- * a small, generic API to compose hybrid schemes instead of reimplementing
- * protocol-specific logic (SSH, GPG, etc.) with ad hoc encodings.
- *
- * 1. Core Issues
- *    - sign/verify: implemented as two separate operations with different keys.
- *    - EC getSharedSecret: could be refactored into a proper KEM.
- *    - Multiple calls: keys, signatures, and shared secrets could be
- *      concatenated to reduce the number of API invocations.
- *    - Reinvention: most libraries add strange domain separations and
- *      encodings instead of simple byte concatenation.
- *
- * 2. API Goals
- *    - Provide primitives to build hybrids generically.
- *    - Avoid embedding SSH- or GPG-specific formats in the core API.
- *
- * 3. Edge Cases
- *    \u2022 Variable-length signatures:
- *      - DER-encoded (Weierstrass curves).
- *      - Falcon (unpadded).
- *      - Concatenation works only if length is fixed; otherwise a length
- *        prefix is required (but that breaks compatibility).
- *
- *    \u2022 getSharedSecret:
- *      - Default: non-KEM (authenticated ECDH).
- *      - KEM conversion: generate a random SK to remove implicit auth.
- *
- * 4. Common Pitfalls
- *    - Seed expansion:
- *      \u2022 Expanding a small seed into multiple keys reduces entropy.
- *      \u2022 API should allow identity mapping (no expansion).
- *
- *    - Skipping full point encoding:
- *      \u2022 Some omit the compression byte (parity) for WebCrypto compatibility.
- *      \u2022 Better: hash the raw secret; coordinate output is already non-uniform.
- *      \u2022 Some curves (e.g., X448) produce secrets that must be re-hashed to match
- *        symmetric-key lengths.
- *
- *    - Combiner inconsistencies:
- *      \u2022 Different domain separations and encodings across libraries.
- *      \u2022 Should live at the application layer, since key lengths vary.
- *
- * 5. Protocol Examples
- *    - SSH:
- *      \u2022 Concatenate keys.
- *      \u2022 Combiner: SHA-512.
- *
- *    - GPG:
- *      \u2022 Concatenate keys.
- *      \u2022 Combiner: SHA3-256(kemShare || ecdhShare || ciphertext || pubKey || algId || domSep || len(domSep))
- *
- *    - TLS:
- *      \u2022 Transcript-based derivation (HKDF).
- *
- * 6. Relevant Specs & Implementations
- *    - IETF Hybrid KEM drafts:
- *      \u2022 draft-irtf-cfrg-hybrid-kems
- *      \u2022 draft-connolly-cfrg-xwing-kem
- *      \u2022 draft-westerbaan-tls-xyber768d00
- *
- *    - PQC Libraries:
- *      \u2022 superdilithium (cyph/pqcrypto.js) \u2013 low adoption.
- *      \u2022 hybrid-pqc (DogeProtocol, quantumcoinproject) \u2013 complex encodings.
- *
- * 7. Signatures
- *    - Ed25519: fixed-size, easy to support.
- *    - Variable-size: introduces custom format requirements; best left to
- *      higher-level code.
- *
- * @module
- */
 /*! noble-post-quantum - MIT License (c) 2024 Paul Miller (paulmillr.com) */
 
 
@@ -10553,10 +8454,6 @@ const QSFMLKEM1024P384 = (/* unused pure expression or super */ null && (QSF_ml_
 const KitchenSinkMLKEM768X25519 = (/* unused pure expression or super */ null && (KitchenSink_ml_kem768_x25519));
 //# sourceMappingURL=hybrid.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/utils.js
-/**
- * Hex, bytes and number utilities.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -10625,18 +8522,9 @@ function _noble_curves_utils_equalBytes(a, b) {
         diff |= a[i] ^ b[i];
     return diff === 0;
 }
-/**
- * Copies Uint8Array. We can't use u8a.slice(), because u8a can be Buffer,
- * and Buffer#slice creates mutable copy. Never use Buffers!
- */
 function _noble_curves_utils_copyBytes(bytes) {
     return Uint8Array.from(bytes);
 }
-/**
- * Decodes 7-bit ASCII string to Uint8Array, throws on non-ascii symbols
- * Should be safe to use for things expected to be ASCII.
- * Returns exact same result as `TextEncoder` for ASCII or throws.
- */
 function curves_utils_asciiToBytes(ascii) {
     return Uint8Array.from(ascii, (c, i) => {
         const charCode = c.charCodeAt(0);
@@ -10651,11 +8539,6 @@ const utils_isPosBig = (n) => typeof n === 'bigint' && curves_utils_0n <= n;
 function utils_inRange(n, min, max) {
     return utils_isPosBig(n) && utils_isPosBig(min) && utils_isPosBig(max) && min <= n && n < max;
 }
-/**
- * Asserts min <= n < max. NOTE: It's < max and not <= max.
- * @example
- * aInRange('x', x, 1n, 256n); // would assume x is in (1n..255n)
- */
 function utils_aInRange(title, n, min, max) {
     // Why min <= n < max and not a (min < n < max) OR b (min <= n <= max)?
     // consider P=256n, min=0n, max=P
@@ -10666,43 +8549,19 @@ function utils_aInRange(title, n, min, max) {
         throw new Error('expected valid ' + title + ': ' + min + ' <= n < ' + max + ', got ' + n);
 }
 // Bit operations
-/**
- * Calculates amount of bits in a bigint.
- * Same as `n.toString(2).length`
- * TODO: merge with nLength in modular
- */
 function curves_utils_bitLen(n) {
     let len;
     for (len = 0; n > curves_utils_0n; n >>= utils_1n, len += 1)
         ;
     return len;
 }
-/**
- * Gets single bit at position.
- * NOTE: first bit position is 0 (same as arrays)
- * Same as `!!+Array.from(n.toString(2)).reverse()[pos]`
- */
 function utils_bitGet(n, pos) {
     return (n >> BigInt(pos)) & utils_1n;
 }
-/**
- * Sets single bit at position.
- */
 function utils_bitSet(n, pos, value) {
     return n | ((value ? utils_1n : curves_utils_0n) << BigInt(pos));
 }
-/**
- * Calculate mask for N bits. Not using ** operator with bigints because of old engines.
- * Same as BigInt(`0b${Array(i).fill('1').join('')}`)
- */
 const curves_utils_bitMask = (n) => (utils_1n << BigInt(n)) - utils_1n;
-/**
- * Minimal HMAC-DRBG from NIST 800-90 for RFC6979 sigs.
- * @returns function that will call DRBG until 2nd arg returns something meaningful
- * @example
- *   const drbg = createHmacDRBG<Key>(32, 32, hmac);
- *   drbg(seed, bytesToKey); // bytesToKey must return Key or undefined
- */
 function utils_createHmacDrbg(hashLen, qByteLen, hmacFn) {
     utils_anumber(hashLen, 'hashLen');
     utils_anumber(qByteLen, 'qByteLen');
@@ -10772,16 +8631,9 @@ function curves_utils_validateObject(object, fields = {}, optFields = {}) {
     iter(fields, false);
     iter(optFields, true);
 }
-/**
- * throws not implemented error
- */
 const utils_notImplemented = () => {
     throw new Error('not implemented');
 };
-/**
- * Memoizes (caches) computation result.
- * Uses WeakMap: the value is going auto-cleaned by GC after last reference is removed.
- */
 function utils_memoized(fn) {
     const map = new WeakMap();
     return (arg, ...args) => {
@@ -10795,12 +8647,6 @@ function utils_memoized(fn) {
 }
 //# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/abstract/modular.js
-/**
- * Utils for modular division and fields.
- * Field over 11 is a finite (Galois) field is integer number operations `mod 11`.
- * There is no division: it is replaced by modular multiplicative inverse.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 // Numbers aren't used in x25519 / x448 builds
@@ -10816,16 +8662,9 @@ function abstract_modular_mod(a, b) {
     const result = a % b;
     return result >= abstract_modular_0n ? result : b + result;
 }
-/**
- * Efficiently raise num to power and do modular division.
- * Unsafe in some contexts: uses ladder, so can expose bigint bits.
- * @example
- * pow(2n, 6n, 11n) // 64n % 11n == 9n
- */
 function modular_pow(num, power, modulo) {
     return modular_FpPow(abstract_modular_Field(modulo), num, power);
 }
-/** Does `x^(2^power)` mod p. `pow2(30, 4)` == `30^(2^4)` */
 function modular_pow2(x, power, modulo) {
     let res = x;
     while (power-- > abstract_modular_0n) {
@@ -10834,10 +8673,6 @@ function modular_pow2(x, power, modulo) {
     }
     return res;
 }
-/**
- * Inverses number over modulo.
- * Implemented using [Euclidean GCD](https://brilliant.org/wiki/extended-euclidean-algorithm/).
- */
 function modular_invert(number, modulo) {
     if (number === abstract_modular_0n)
         throw new Error('invert: expected non-zero number');
@@ -10910,13 +8745,6 @@ function modular_sqrt9mod16(P) {
         return root;
     };
 }
-/**
- * Tonelli-Shanks square root search algorithm.
- * 1. https://eprint.iacr.org/2012/685.pdf (page 12)
- * 2. Square Roots from 1; 24, 51, 10 to Dan Shanks
- * @param P field order
- * @returns function that takes field Fp (created from P) and number n
- */
 function modular_tonelliShanks(P) {
     // Initialization (precomputation).
     // Caching initialization could boost perf by 7%.
@@ -10982,17 +8810,6 @@ function modular_tonelliShanks(P) {
         return R;
     };
 }
-/**
- * Square root for a finite field. Will try optimized versions first:
- *
- * 1. P \u2261 3 (mod 4)
- * 2. P \u2261 5 (mod 8)
- * 3. P \u2261 9 (mod 16)
- * 4. Tonelli-Shanks algorithm
- *
- * Different algorithms can give different roots, it is up to user to decide which one they want.
- * For example there is FpSqrtOdd/FpSqrtEven to choice root based on oddness (used for hash-to-curve).
- */
 function modular_FpSqrt(P) {
     // P \u2261 3 (mod 4) => \u221an = n^((P+1)/4)
     if (P % modular_4n === modular_3n)
@@ -11031,10 +8848,6 @@ function abstract_modular_validateField(field) {
     return field;
 }
 // Generic field functions
-/**
- * Same as `pow` but for Fp: non-constant-time.
- * Unsafe in some contexts: uses ladder, so can expose bigint bits.
- */
 function modular_FpPow(Fp, num, power) {
     if (power < abstract_modular_0n)
         throw new Error('invalid exponent, negatives unsupported');
@@ -11052,11 +8865,6 @@ function modular_FpPow(Fp, num, power) {
     }
     return p;
 }
-/**
- * Efficiently invert an array of Field elements.
- * Exception-free. Will return `undefined` for 0 elements.
- * @param passZero map 0 to 0 (instead of undefined)
- */
 function abstract_modular_FpInvertBatch(Fp, nums, passZero = false) {
     const inverted = new Array(nums.length).fill(passZero ? Fp.ZERO : undefined);
     // Walk from first to last, multiply them by each other MOD p
@@ -11081,15 +8889,6 @@ function abstract_modular_FpInvertBatch(Fp, nums, passZero = false) {
 function modular_FpDiv(Fp, lhs, rhs) {
     return Fp.mul(lhs, typeof rhs === 'bigint' ? modular_invert(rhs, Fp.ORDER) : Fp.inv(rhs));
 }
-/**
- * Legendre symbol.
- * Legendre constant is used to calculate Legendre symbol (a | p)
- * which denotes the value of a^((p-1)/2) (mod p).
- *
- * * (a | p) \u2261 1    if a is a square (mod p), quadratic residue
- * * (a | p) \u2261 -1   if a is not a square (mod p), quadratic non residue
- * * (a | p) \u2261 0    if a \u2261 0 (mod p)
- */
 function modular_FpLegendre(Fp, n) {
     // We can use 3rd argument as optional cache of this value
     // but seems unneeded for now. The operation is very fast.
@@ -11253,25 +9052,6 @@ class modular_Field {
         return condition ? b : a;
     }
 }
-/**
- * Creates a finite field. Major performance optimizations:
- * * 1. Denormalized operations like mulN instead of mul.
- * * 2. Identical object shape: never add or remove keys.
- * * 3. `Object.freeze`.
- * Fragile: always run a benchmark on a change.
- * Security note: operations don't check 'isValid' for all elements for performance reasons,
- * it is caller responsibility to check this.
- * This is low-level code, please make sure you know what you're doing.
- *
- * Note about field properties:
- * * CHARACTERISTIC p = prime number, number of elements in main subgroup.
- * * ORDER q = similar to cofactor in curves, may be composite `q = p^m`.
- *
- * @param ORDER field order, probably prime, or could be composite
- * @param bitLen how many bits the field consumes
- * @param isLE (default: false) if encoding / decoding should be in little-endian
- * @param redef optional faster redefinitions of sqrt and other methods
- */
 function abstract_modular_Field(ORDER, opts = {}) {
     return new modular_Field(ORDER, opts);
 }
@@ -11300,42 +9080,16 @@ function abstract_modular_FpSqrtEven(Fp, elm) {
     const root = Fp.sqrt(elm);
     return Fp.isOdd(root) ? Fp.neg(root) : root;
 }
-/**
- * Returns total number of bytes consumed by the field element.
- * For example, 32 bytes for usual 256-bit weierstrass curve.
- * @param fieldOrder number of field elements, usually CURVE.n
- * @returns byte length of field
- */
 function modular_getFieldBytesLength(fieldOrder) {
     if (typeof fieldOrder !== 'bigint')
         throw new Error('field order must be bigint');
     const bitLength = fieldOrder.toString(2).length;
     return Math.ceil(bitLength / 8);
 }
-/**
- * Returns minimal amount of bytes that can be safely reduced
- * by field order.
- * Should be 2^-128 for 128-bit curve such as P256.
- * @param fieldOrder number of field elements, usually CURVE.n
- * @returns byte length of target hash
- */
 function modular_getMinHashLength(fieldOrder) {
     const length = modular_getFieldBytesLength(fieldOrder);
     return length + Math.ceil(length / 2);
 }
-/**
- * "Constant-time" private key generation utility.
- * Can take (n + n/2) or more bytes of uniform input e.g. from CSPRNG or KDF
- * and convert them into private scalar, with the modulo bias being negligible.
- * Needs at least 48 bytes of input for 32-byte private key.
- * https://research.kudelskisecurity.com/2020/07/28/the-definitive-guide-to-modulo-bias-and-how-to-avoid-it/
- * FIPS 186-5, A.2 https://csrc.nist.gov/publications/detail/fips/186/5/final
- * RFC 9380, https://www.rfc-editor.org/rfc/rfc9380#section-5
- * @param hash hash output from SHA3 or a similar function
- * @param groupOrder size of subgroup - (e.g. secp256k1.Point.Fn.ORDER)
- * @param isLE interpret hash bytes as LE num
- * @returns valid private scalar
- */
 function modular_mapHashToField(key, fieldOrder, isLE = false) {
     utils_abytes(key);
     const len = key.length;
@@ -11351,11 +9105,6 @@ function modular_mapHashToField(key, fieldOrder, isLE = false) {
 }
 //# sourceMappingURL=modular.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/abstract/curve.js
-/**
- * Methods for elliptic curve multiplication by scalars.
- * Contains wNAF, pippenger.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -11365,12 +9114,6 @@ function curve_negateCt(condition, item) {
     const neg = item.negate();
     return condition ? neg : item;
 }
-/**
- * Takes a bunch of Projective Points but executes only one
- * inversion on all of them. Inversion is very slow operation,
- * so this improves performance massively.
- * Optimization: converts a list of projective points to a list of identical points with Z=1.
- */
 function curve_normalizeZ(c, points) {
     const invertedZs = abstract_modular_FpInvertBatch(c.Fp, points.map((p) => p.Z));
     return points.map((p, i) => c.fromAffine(p.toAffine(invertedZs[i])));
@@ -11440,24 +9183,6 @@ function curve_assert0(n) {
     if (n !== abstract_curve_0n)
         throw new Error('invalid wNAF');
 }
-/**
- * Elliptic curve multiplication of Point by scalar. Fragile.
- * Table generation takes **30MB of ram and 10ms on high-end CPU**,
- * but may take much longer on slow devices. Actual generation will happen on
- * first call of `multiply()`. By default, `BASE` point is precomputed.
- *
- * Scalars should always be less than curve order: this should be checked inside of a curve itself.
- * Creates precomputation tables for fast multiplication:
- * - private scalar is split by fixed size windows of W bits
- * - every window point is collected from window's table & added to accumulator
- * - since windows are different, same point inside tables won't be accessed more than once per calc
- * - each multiplication is 'Math.ceil(CURVE_ORDER / \ud835\udc4a) + 1' point additions (fixed for any scalar)
- * - +1 window is neccessary for wNAF
- * - wNAF reduces table size: 2x less memory + 2x faster generation, but 10% slower multiplication
- *
- * @todo Research returning 2d JS array of windows, instead of a single window.
- * This would allow windows to be in different memory locations
- */
 class curve_wNAF {
     BASE;
     ZERO;
@@ -11481,18 +9206,6 @@ class curve_wNAF {
         }
         return p;
     }
-    /**
-     * Creates a wNAF precomputation window. Used for caching.
-     * Default window size is set by `utils.precompute()` and is equal to 8.
-     * Number of precomputed points depends on the curve size:
-     * 2^(\ud835\udc4a\u22121) * (Math.ceil(\ud835\udc5b / \ud835\udc4a) + 1), where:
-     * - \ud835\udc4a is the window size
-     * - \ud835\udc5b is the bitlength of the curve order.
-     * For a 256-bit curve and window size 8, the number of precomputed points is 128 * 33 = 4224.
-     * @param point Point instance
-     * @param W window size
-     * @returns precomputed point tables flattened to a single array
-     */
     precomputeWindow(point, W) {
         const { windows, windowSize } = curve_calcWOpts(W, this.bits);
         const points = [];
@@ -11510,12 +9223,6 @@ class curve_wNAF {
         }
         return points;
     }
-    /**
-     * Implements ec multiplication using precomputed tables and w-ary non-adjacent form.
-     * More compact implementation:
-     * https://github.com/paulmillr/noble-secp256k1/blob/47cb1669b6e506ad66b35fe7d76132ae97465da2/index.ts#L502-L541
-     * @returns real and fake (for const-time) points
-     */
     wNAF(W, precomputes, n) {
         // Scalar should be smaller than field order
         if (!this.Fn.isValid(n))
@@ -11549,11 +9256,6 @@ class curve_wNAF {
         // which makes it less const-time: around 1 bigint multiply.
         return { p, f };
     }
-    /**
-     * Implements ec unsafe (non const-time) multiplication using precomputed tables and w-ary non-adjacent form.
-     * @param acc accumulator point to add result of multiplication
-     * @returns point
-     */
     wNAFUnsafe(W, precomputes, n, acc = this.ZERO) {
         const wo = curve_calcWOpts(W, this.bits);
         for (let window = 0; window < wo.windows; window++) {
@@ -11610,10 +9312,6 @@ class curve_wNAF {
         return curve_getW(elm) !== 1;
     }
 }
-/**
- * Endomorphism-specific multiplication for Koblitz curves.
- * Cost: 128 dbl, 0-256 adds.
- */
 function curve_mulEndoUnsafe(Point, point, k1, k2) {
     let acc = point;
     let p1 = Point.ZERO;
@@ -11629,16 +9327,6 @@ function curve_mulEndoUnsafe(Point, point, k1, k2) {
     }
     return { p1, p2 };
 }
-/**
- * Pippenger algorithm for multi-scalar multiplication (MSM, Pa + Qb + Rc + ...).
- * 30x faster vs naive addition on L=4096, 10x faster than precomputes.
- * For N=254bit, L=1, it does: 1024 ADD + 254 DBL. For L=5: 1536 ADD + 254 DBL.
- * Algorithmically constant-time (for same L), even when 1 point + scalar, or when scalar = 0.
- * @param c Curve Point constructor
- * @param fieldN field over CURVE.N - important that it's not over CURVE.P
- * @param points array of L curve points
- * @param scalars array of L scalars (aka secret keys / bigints)
- */
 function curve_pippenger(c, points, scalars) {
     // If we split scalars by some window (let's say 8 bits), every chunk will only
     // take 256 buckets even if there are 4096 scalars, also re-uses double.
@@ -11687,49 +9375,7 @@ function curve_pippenger(c, points, scalars) {
     }
     return sum;
 }
-/**
- * Precomputed multi-scalar multiplication (MSM, Pa + Qb + Rc + ...).
- * @param c Curve Point constructor
- * @param fieldN field over CURVE.N - important that it's not over CURVE.P
- * @param points array of L curve points
- * @returns function which multiplies points with scaars
- */
 function curve_precomputeMSMUnsafe(c, points, windowSize) {
-    /**
-     * Performance Analysis of Window-based Precomputation
-     *
-     * Base Case (256-bit scalar, 8-bit window):
-     * - Standard precomputation requires:
-     *   - 31 additions per scalar \u00d7 256 scalars = 7,936 ops
-     *   - Plus 255 summary additions = 8,191 total ops
-     *   Note: Summary additions can be optimized via accumulator
-     *
-     * Chunked Precomputation Analysis:
-     * - Using 32 chunks requires:
-     *   - 255 additions per chunk
-     *   - 256 doublings
-     *   - Total: (255 \u00d7 32) + 256 = 8,416 ops
-     *
-     * Memory Usage Comparison:
-     * Window Size | Standard Points | Chunked Points
-     * ------------|-----------------|---------------
-     *     4-bit   |     520         |      15
-     *     8-bit   |    4,224        |     255
-     *    10-bit   |   13,824        |   1,023
-     *    16-bit   |  557,056        |  65,535
-     *
-     * Key Advantages:
-     * 1. Enables larger window sizes due to reduced memory overhead
-     * 2. More efficient for smaller scalar counts:
-     *    - 16 chunks: (16 \u00d7 255) + 256 = 4,336 ops
-     *    - ~2x faster than standard 8,191 ops
-     *
-     * Limitations:
-     * - Not suitable for plain precomputes (requires 256 constant doublings)
-     * - Performance degrades with larger scalar counts:
-     *   - Optimal for ~256 scalars
-     *   - Less efficient for 4096+ scalars (Pippenger preferred)
-     */
     const fieldN = c.Fn;
     curve_validateW(windowSize, fieldN.BITS);
     curve_validateMSMPoints(points, c);
@@ -11778,7 +9424,6 @@ function curve_createField(order, field, isLE) {
         return abstract_modular_Field(order, { isLE });
     }
 }
-/** Validates CURVE opts and creates fields */
 function curve_createCurveFields(type, CURVE, curveOpts = {}, FpFnLE) {
     if (FpFnLE === undefined)
         FpFnLE = type === 'edwards';
@@ -11809,32 +9454,6 @@ function curve_createKeygen(randomSecretKey, getPublicKey) {
 }
 //# sourceMappingURL=curve.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/abstract/weierstrass.js
-/**
- * Short Weierstrass curve methods. The formula is: y\u00b2 = x\u00b3 + ax + b.
- *
- * ### Design rationale for types
- *
- * * Interaction between classes from different curves should fail:
- *   `k256.Point.BASE.add(p256.Point.BASE)`
- * * For this purpose we want to use `instanceof` operator, which is fast and works during runtime
- * * Different calls of `curve()` would return different classes -
- *   `curve(params) !== curve(params)`: if somebody decided to monkey-patch their curve,
- *   it won't affect others
- *
- * TypeScript can't infer types for classes created inside a function. Classes is one instance
- * of nominative types in TypeScript and interfaces only check for shape, so it's hard to create
- * unique type for every function call.
- *
- * We can use generic types via some param, like curve opts, but that would:
- *     1. Enable interaction between `curve(params)` and `curve(params)` (curves of same params)
- *     which is hard to debug.
- *     2. Params can be generic and we can't enforce them to be constant value:
- *     if somebody creates curve from non-constant params,
- *     it would be allowed to interact with other curves with non-constant params
- *
- * @todo https://www.typescriptlang.org/docs/handbook/release-notes/typescript-2-7.html#unique-symbol
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -11843,9 +9462,6 @@ function curve_createKeygen(randomSecretKey, getPublicKey) {
 
 // We construct basis in such way that den is always positive and equals n, but num sign depends on basis (not on secret value)
 const weierstrass_divNearest = (num, den) => (num + (num >= 0 ? den : -den) / abstract_weierstrass_2n) / den;
-/**
- * Splits scalar for GLV endomorphism.
- */
 function weierstrass_splitEndoScalar(k, basis, n) {
     // Split scalar into two such that part is ~half bits: `abs(part) < sqrt(N)`
     // Since part can be negative, we need to do this on point.
@@ -11893,13 +9509,6 @@ class weierstrass_DERErr extends Error {
         super(m);
     }
 }
-/**
- * ASN.1 DER encoding utilities. ASN is very complex & fragile. Format:
- *
- *     [0x30 (SEQUENCE), bytelength, 0x02 (INTEGER), intLength, R, 0x02 (INTEGER), intLength, S]
- *
- * Docs: https://letsencrypt.org/docs/a-warm-welcome-to-asn1-and-der/, https://luca.ntop.org/Teaching/Appunti/asn1.html
- */
 const weierstrass_DER = {
     // asn.1 DER encoding utils
     Err: weierstrass_DERErr,
@@ -12007,25 +9616,6 @@ const weierstrass_DER = {
 // Be friendly to bad ECMAScript parsers by not using bigint literals
 // prettier-ignore
 const abstract_weierstrass_0n = BigInt(0), abstract_weierstrass_1n = BigInt(1), abstract_weierstrass_2n = BigInt(2), abstract_weierstrass_3n = BigInt(3), abstract_weierstrass_4n = BigInt(4);
-/**
- * Creates weierstrass Point constructor, based on specified curve options.
- *
- * See {@link WeierstrassOpts}.
- *
- * @example
-```js
-const opts = {
-  p: 0xfffffffffffffffffffffffffffffffeffffac73n,
-  n: 0x100000000000000000001b8fa16dfab9aca16b6b3n,
-  h: 1n,
-  a: 0n,
-  b: 7n,
-  Gx: 0x3b4c382ce37aa192a4019e763036f4f5dd4d7ebbn,
-  Gy: 0x938cf935318fdced6bc28286531733c3f03c4feen,
-};
-const secp160k1_Point = weierstrass(opts);
-```
- */
 function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
     const validated = curve_createCurveFields('weierstrass', params, extraOpts);
     const { Fp, Fn } = validated;
@@ -12113,7 +9703,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
         return Fp.add(Fp.add(x3, Fp.mul(x, CURVE.a)), CURVE.b); // x\u00b3 + a * x + b
     }
     // TODO: move top-level
-    /** Checks whether equation holds for given x, y: y\u00b2 == x\u00b3 + ax + b */
     function isValidXY(x, y) {
         const left = Fp.sqr(y); // y\u00b2
         const right = weierstrassEquation(x); // x\u00b3 + ax + b
@@ -12129,7 +9718,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
     const _27b2 = Fp.mul(Fp.sqr(CURVE.b), BigInt(27));
     if (Fp.is0(Fp.add(_4a3, _27b2)))
         throw new Error('bad curve params: a or b');
-    /** Asserts coordinate is valid: 0 <= n < Fp.ORDER. */
     function acoord(title, n, banZero = false) {
         if (!Fp.isValid(n) || (banZero && Fp.is0(n)))
             throw new Error(`bad point coordinate ${title}`);
@@ -12194,11 +9782,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
         k2p = curve_negateCt(k2neg, k2p);
         return k1p.add(k2p);
     }
-    /**
-     * Projective Point works in 3d / projective (homogeneous) coordinates:(X, Y, Z) \u220b (x=X/Z, y=Y/Z).
-     * Default Point works in 2d / affine coordinates: (x, y).
-     * We're doing calculations in projective, because its operations don't require costly inversion.
-     */
     class Point {
         // base / generator point
         static BASE = new Point(CURVE.Gx, CURVE.Gy, Fp.ONE);
@@ -12211,7 +9794,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
         X;
         Y;
         Z;
-        /** Does NOT validate if the point is valid. Use `.assertValidity()`. */
         constructor(X, Y, Z) {
             this.X = acoord('x', X);
             this.Y = acoord('y', Y, true);
@@ -12221,7 +9803,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
         static CURVE() {
             return CURVE;
         }
-        /** Does NOT validate if the point is valid. Use `.assertValidity()`. */
         static fromAffine(p) {
             const { x, y } = p || {};
             if (!p || !Fp.isValid(x) || !Fp.isValid(y))
@@ -12247,12 +9828,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
         get y() {
             return this.toAffine().y;
         }
-        /**
-         *
-         * @param windowSize
-         * @param isLazy true will defer table computation until the first multiplication
-         * @returns
-         */
         precompute(windowSize = 8, isLazy = true) {
             wnaf.createCache(this, windowSize);
             if (!isLazy)
@@ -12260,7 +9835,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
             return this;
         }
         // TODO: return `this`
-        /** A point on curve is valid if it conforms to equation. */
         assertValidity() {
             assertValidMemo(this);
         }
@@ -12270,7 +9844,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
                 throw new Error("Field doesn't support isOdd");
             return !Fp.isOdd(y);
         }
-        /** Compare one point to another. */
         equals(other) {
             aprjpoint(other);
             const { X: X1, Y: Y1, Z: Z1 } = this;
@@ -12279,7 +9852,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
             const U2 = Fp.eql(Fp.mul(Y1, Z2), Fp.mul(Y2, Z1));
             return U1 && U2;
         }
-        /** Flips point to one corresponding to (x, -y) in Affine coordinates. */
         negate() {
             return new Point(this.X, Fp.neg(this.Y), this.Z);
         }
@@ -12384,22 +9956,12 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
         is0() {
             return this.equals(Point.ZERO);
         }
-        /**
-         * Constant time multiplication.
-         * Uses wNAF method. Windowed method may be 10% faster,
-         * but takes 2x longer to generate and consumes 2x memory.
-         * Uses precomputes when available.
-         * Uses endomorphism for Koblitz curves.
-         * @param scalar by which the point would be multiplied
-         * @returns New point
-         */
         multiply(scalar) {
             const { endo } = extraOpts;
             if (!Fn.isValidNot0(scalar))
                 throw new Error('invalid scalar: out of range'); // 0 is invalid
             let point, fake; // Fake point is used to const-time mult
             const mul = (n) => wnaf.cached(this, n, (p) => curve_normalizeZ(Point, p));
-            /** See docs for {@link EndomorphismOpts} */
             if (endo) {
                 const { k1neg, k1, k2neg, k2 } = splitEndoScalarN(scalar);
                 const { p: k1p, f: k1f } = mul(k1);
@@ -12415,11 +9977,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
             // Normalize `z` for both points, but return only real one
             return curve_normalizeZ(Point, [point, fake])[0];
         }
-        /**
-         * Non-constant-time multiplication. Uses double-and-add algorithm.
-         * It's faster, but should only be used when you don't care about
-         * an exposed secret key e.g. sig verification, which works over *public* keys.
-         */
         multiplyUnsafe(sc) {
             const { endo } = extraOpts;
             const p = this;
@@ -12442,17 +9999,9 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
                 return wnaf.unsafe(p, sc);
             }
         }
-        /**
-         * Converts Projective point to affine (x, y) coordinates.
-         * @param invertedZ Z^-1 (inverted zero) - optional, precomputation is useful for invertBatch
-         */
         toAffine(invertedZ) {
             return toAffineMemo(this, invertedZ);
         }
-        /**
-         * Checks whether Point is free of torsion elements (is in prime subgroup).
-         * Always torsion-free for cofactor=1 curves.
-         */
         isTorsionFree() {
             const { isTorsionFree } = extraOpts;
             if (cofactor === abstract_weierstrass_1n)
@@ -12494,15 +10043,6 @@ function abstract_weierstrass_weierstrass(params, extraOpts = {}) {
 function weierstrass_pprefix(hasEvenY) {
     return Uint8Array.of(hasEvenY ? 0x02 : 0x03);
 }
-/**
- * Implementation of the Shallue and van de Woestijne method for any weierstrass curve.
- * TODO: check if there is a way to merge this with uvRatio in Edwards; move to modular.
- * b = True and y = sqrt(u / v) if (u / v) is square in F, and
- * b = False and y = sqrt(Z * (u / v)) otherwise.
- * @param Fp
- * @param Z
- * @returns
- */
 function weierstrass_SWUFpSqrtRatio(Fp, Z) {
     // Generic implementation
     const q = Fp.ORDER;
@@ -12572,10 +10112,6 @@ function weierstrass_SWUFpSqrtRatio(Fp, Z) {
     // if (Fp.ORDER % _8n === _5n) // sqrt_ratio_5mod8
     return sqrtRatio;
 }
-/**
- * Simplified Shallue-van de Woestijne-Ulas Method
- * https://www.rfc-editor.org/rfc/rfc9380#section-6.6.2
- */
 function abstract_weierstrass_mapToCurveSimpleSWU(Fp, opts) {
     validateField(Fp);
     const { A, B, Z } = opts;
@@ -12627,10 +10163,6 @@ function weierstrass_getWLengths(Fp, Fn) {
         signature: 2 * Fn.BYTES,
     };
 }
-/**
- * Sometimes users only need getPublicKey, getSharedSecret, and secret key handling.
- * This helper ensures no signature functionality is present. Less code, smaller bundle size.
- */
 function weierstrass_ecdh(Point, ecdhOpts = {}) {
     const { Fn } = Point;
     const randomBytes_ = ecdhOpts.randomBytes || utils_randomBytes;
@@ -12658,24 +10190,12 @@ function weierstrass_ecdh(Point, ecdhOpts = {}) {
             return false;
         }
     }
-    /**
-     * Produces cryptographically secure secret key from random of size
-     * (groupLen + ceil(groupLen / 2)) with modulo bias being negligible.
-     */
     function randomSecretKey(seed = randomBytes_(lengths.seed)) {
         return modular_mapHashToField(utils_abytes(seed, lengths.seed, 'seed'), Fn.ORDER);
     }
-    /**
-     * Computes public key for a secret key. Checks for validity of the secret key.
-     * @param isCompressed whether to return compact (default), or full key
-     * @returns Public key, full when isCompressed=false; short when isCompressed=true
-     */
     function getPublicKey(secretKey, isCompressed = true) {
         return Point.BASE.multiply(Fn.fromBytes(secretKey)).toBytes(isCompressed);
     }
-    /**
-     * Quick and dirty check for item being public key. Does not validate hex, or being on-curve.
-     */
     function isProbPub(item) {
         const { secretKey, publicKey, publicKeyUncompressed } = lengths;
         if (!utils_isBytes(item))
@@ -12685,14 +10205,6 @@ function weierstrass_ecdh(Point, ecdhOpts = {}) {
         const l = utils_abytes(item, undefined, 'key').length;
         return l === publicKey || l === publicKeyUncompressed;
     }
-    /**
-     * ECDH (Elliptic Curve Diffie Hellman).
-     * Computes shared public key from secret key A and public key B.
-     * Checks: 1) secret key validity 2) shared key is on-curve.
-     * Does NOT hash the result.
-     * @param isCompressed whether to return compact (default), or full key
-     * @returns shared public key
-     */
     function getSharedSecret(secretKeyA, publicKeyB, isCompressed = true) {
         if (isProbPub(secretKeyA) === true)
             throw new Error('first arg must be private key');
@@ -12710,21 +10222,6 @@ function weierstrass_ecdh(Point, ecdhOpts = {}) {
     const keygen = curve_createKeygen(randomSecretKey, getPublicKey);
     return Object.freeze({ getPublicKey, getSharedSecret, keygen, Point, utils, lengths });
 }
-/**
- * Creates ECDSA signing interface for given elliptic curve `Point` and `hash` function.
- *
- * @param Point created using {@link weierstrass} function
- * @param hash used for 1) message prehash-ing 2) k generation in `sign`, using hmac_drbg(hash)
- * @param ecdsaOpts rarely needed, see {@link ECDSAOpts}
- *
- * @example
- * ```js
- * const p256_Point = weierstrass(...);
- * const p256_sha256 = ecdsa(p256_Point, sha256);
- * const p256_sha224 = ecdsa(p256_Point, sha224);
- * const p256_sha224_r = ecdsa(p256_Point, sha224, { randomBytes: (length) => { ... } });
- * ```
- */
 function abstract_weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
     ahash(hash);
     curves_utils_validateObject(ecdsaOpts, {}, {
@@ -12774,9 +10271,6 @@ function abstract_weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         const sizer = format === 'compact' ? size : format === 'recovered' ? size + 1 : undefined;
         return utils_abytes(bytes, sizer);
     }
-    /**
-     * ECDSA signature with its (r, s) properties. Supports compact, recovered & DER representations.
-     */
     class Signature {
         r;
         s;
@@ -12882,7 +10376,6 @@ function abstract_weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         };
     // Pads output with zero as per spec
     const ORDER_MASK = curves_utils_bitMask(fnBits);
-    /** Converts to bytes. Checks if num in `[0..ORDER_MASK-1]` e.g.: `[0..2^256-1]`. */
     function int2octets(num) {
         // IMPORTANT: the check ensures working for case `Fn.BYTES != Fn.BITS * 8`
         utils_aInRange('num < 2^' + fnBits, num, abstract_weierstrass_0n, ORDER_MASK);
@@ -12892,14 +10385,6 @@ function abstract_weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         utils_abytes(message, undefined, 'message');
         return prehash ? utils_abytes(hash(message), undefined, 'prehashed message') : message;
     }
-    /**
-     * Steps A, D of RFC6979 3.2.
-     * Creates RFC6979 seed; converts msg/privKey to numbers.
-     * Used only in sign, not in verify.
-     *
-     * Warning: we cannot assume here that message has same amount of bytes as curve order,
-     * this will be invalid at least for P521. Also it can be bigger for P224 + SHA256.
-     */
     function prepSig(message, secretKey, opts) {
         const { lowS, prehash, extraEntropy } = weierstrass_validateSigOpts(opts, defaultSigOpts);
         message = validateMsgAndHash(message, prehash); // RFC6979 3.2 A: h1 = H(m)
@@ -12952,36 +10437,12 @@ function abstract_weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
         }
         return { seed, k2sig };
     }
-    /**
-     * Signs message hash with a secret key.
-     *
-     * ```
-     * sign(m, d) where
-     *   k = rfc6979_hmac_drbg(m, d)
-     *   (x, y) = G \u00d7 k
-     *   r = x mod n
-     *   s = (m + dr) / k mod n
-     * ```
-     */
     function sign(message, secretKey, opts = {}) {
         const { seed, k2sig } = prepSig(message, secretKey, opts); // Steps A, D of RFC6979 3.2.
         const drbg = utils_createHmacDrbg(hash.outputLen, Fn.BYTES, hmac);
         const sig = drbg(seed, k2sig); // Steps B, C, D, E, F, G
         return sig.toBytes(opts.format);
     }
-    /**
-     * Verifies a signature against message and public key.
-     * Rejects lowS signatures by default: see {@link ECDSAVerifyOpts}.
-     * Implements section 4.1.4 from https://www.secg.org/sec1-v2.pdf:
-     *
-     * ```
-     * verify(r, s, h, P) where
-     *   u1 = hs^-1 mod n
-     *   u2 = rs^-1 mod n
-     *   R = u1\u22c5G + u2\u22c5P
-     *   mod(R.x, n) == r
-     * ```
-     */
     function verify(signature, message, publicKey, opts = {}) {
         const { lowS, prehash, format } = weierstrass_validateSigOpts(opts, defaultSigOpts);
         publicKey = utils_abytes(publicKey, undefined, 'publicKey');
@@ -13032,11 +10493,6 @@ function abstract_weierstrass_ecdsa(Point, hash, ecdsaOpts = {}) {
 }
 //# sourceMappingURL=weierstrass.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/nist.js
-/**
- * Internal module for NIST P256, P384, P521 curves.
- * Do not use for now.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -13080,23 +10536,7 @@ function nist_createSWU(Point, opts) {
 }
 // NIST P256
 const nist_p256_Point = /* @__PURE__ */ abstract_weierstrass_weierstrass(nist_p256_CURVE);
-/**
- * NIST P256 (aka secp256r1, prime256v1) curve, ECDSA and ECDH methods.
- * Hashes inputs with sha256 by default.
- *
- * @example
- * ```js
- * import { p256 } from '@noble/curves/nist.js';
- * const { secretKey, publicKey } = p256.keygen();
- * // const publicKey = p256.getPublicKey(secretKey);
- * const msg = new TextEncoder().encode('hello noble');
- * const sig = p256.sign(msg, secretKey);
- * const isValid = p256.verify(sig, msg, publicKey);
- * // const sigKeccak = p256.sign(keccak256(msg), secretKey, { prehash: false });
- * ```
- */
 const nist_p256 = /* @__PURE__ */ abstract_weierstrass_ecdsa(nist_p256_Point, sha2_sha256);
-/** Hashing / encoding to p256 points / field. RFC 9380 methods. */
 const nist_p256_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => {
     return createHasher(nist_p256_Point, nist_createSWU(nist_p256_Point, {
         A: nist_p256_CURVE.a,
@@ -13112,7 +10552,6 @@ const nist_p256_hasher = /* @__PURE__ */ (/* unused pure expression or super */ 
         hash: sha256,
     });
 })()));
-/** p256 OPRF, defined in RFC 9497. */
 const nist_p256_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'P256-SHA256',
     Point: nist_p256_Point,
@@ -13122,9 +10561,7 @@ const nist_p256_oprf = /* @__PURE__ */ (/* unused pure expression or super */ nu
 }))()));
 // NIST P384
 const nist_p384_Point = /* @__PURE__ */ (/* unused pure expression or super */ null && (weierstrass(nist_p384_CURVE)));
-/** NIST P384 (aka secp384r1) curve, ECDSA and ECDH methods. Hashes inputs with sha384 by default. */
 const curves_nist_p384 = /* @__PURE__ */ (/* unused pure expression or super */ null && (ecdsa(nist_p384_Point, sha384)));
-/** Hashing / encoding to p384 points / field. RFC 9380 methods. */
 const nist_p384_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => {
     return createHasher(nist_p384_Point, nist_createSWU(nist_p384_Point, {
         A: nist_p384_CURVE.a,
@@ -13140,7 +10577,6 @@ const nist_p384_hasher = /* @__PURE__ */ (/* unused pure expression or super */ 
         hash: sha384,
     });
 })()));
-/** p384 OPRF, defined in RFC 9497. */
 const nist_p384_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'P384-SHA384',
     Point: nist_p384_Point,
@@ -13151,9 +10587,7 @@ const nist_p384_oprf = /* @__PURE__ */ (/* unused pure expression or super */ nu
 // NIST P521
 const nist_Fn521 = /* @__PURE__ */ (() => abstract_modular_Field(nist_p521_CURVE.n, { allowedLengths: [65, 66] }))();
 const nist_p521_Point = /* @__PURE__ */ abstract_weierstrass_weierstrass(nist_p521_CURVE, { Fn: nist_Fn521 });
-/** NIST P521 (aka secp521r1) curve, ECDSA and ECDH methods. Hashes inputs with sha512 by default. */
 const nist_p521 = /* @__PURE__ */ (/* unused pure expression or super */ null && (ecdsa(nist_p521_Point, sha512)));
-/** Hashing / encoding to p521 points / field. RFC 9380 methods. */
 const nist_p521_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => {
     return createHasher(nist_p521_Point, nist_createSWU(nist_p521_Point, {
         A: nist_p521_CURVE.a,
@@ -13169,7 +10603,6 @@ const nist_p521_hasher = /* @__PURE__ */ (/* unused pure expression or super */ 
         hash: sha512,
     });
 })()));
-/** p521 OPRF, defined in RFC 9497. */
 const nist_p521_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'P521-SHA512',
     Point: nist_p521_Point,
@@ -13179,12 +10612,6 @@ const nist_p521_oprf = /* @__PURE__ */ (/* unused pure expression or super */ nu
 }))()));
 //# sourceMappingURL=nist.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/abstract/edwards.js
-/**
- * Twisted Edwards curve. The formula is: ax\u00b2 + y\u00b2 = 1 + dx\u00b2y\u00b2.
- * For design rationale of types / exports, see weierstrass module documentation.
- * Untwisted Edwards curves exist, but they aren't used in real-world protocols.
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -13225,10 +10652,6 @@ function edwards_edwards(params, extraOpts = {}) {
     // equation ax\u00b2 + y\u00b2 = 1 + dx\u00b2y\u00b2 should work for generator point.
     if (!edwards_isEdValidXY(Fp, CURVE, CURVE.Gx, CURVE.Gy))
         throw new Error('bad curve params: generator point');
-    /**
-     * Asserts coordinate is valid: 0 <= n < MASK.
-     * Coordinates >= Fp.ORDER are allowed for zip215.
-     */
     function acoord(title, n, banZero = false) {
         const min = banZero ? abstract_edwards_1n : abstract_edwards_0n;
         utils_aInRange('coordinate ' + title, n, min, MASK);
@@ -13491,11 +10914,6 @@ function edwards_edwards(params, extraOpts = {}) {
     Point.BASE.precompute(8); // Enable precomputes. Slows down first publicKey computation by 20ms.
     return Point;
 }
-/**
- * Base class for prime-order points like Ristretto255 and Decaf448.
- * These points eliminate cofactor issues by representing equivalence classes
- * of Edwards curve points.
- */
 class edwards_PrimeEdwardsPoint {
     static BASE;
     static ZERO;
@@ -13565,9 +10983,6 @@ class edwards_PrimeEdwardsPoint {
         return this.init(this.ep.precompute(windowSize, isLazy));
     }
 }
-/**
- * Initializes EdDSA signatures over given Edwards curve.
- */
 function edwards_eddsa(Point, cHash, eddsaOpts = {}) {
     if (typeof cHash !== 'function')
         throw new Error('"hash" function param is required');
@@ -13605,14 +11020,12 @@ function edwards_eddsa(Point, cHash, eddsaOpts = {}) {
         const scalar = modN_LE(head); // The actual private scalar
         return { head, prefix, scalar };
     }
-    /** Convenience method that creates public key from scalar. RFC8032 5.1.5 */
     function getExtendedPublicKey(secretKey) {
         const { head, prefix, scalar } = getPrivateScalar(secretKey);
         const point = BASE.multiply(scalar); // Point on Edwards curve aka public key
         const pointBytes = point.toBytes();
         return { head, prefix, scalar, point, pointBytes };
     }
-    /** Calculates EdDSA pub key. RFC8032 5.1.5. */
     function getPublicKey(secretKey) {
         return getExtendedPublicKey(secretKey).pointBytes;
     }
@@ -13621,7 +11034,6 @@ function edwards_eddsa(Point, cHash, eddsaOpts = {}) {
         const msg = utils_concatBytes(...msgs);
         return modN_LE(cHash(domain(msg, utils_abytes(context, undefined, 'context'), !!prehash)));
     }
-    /** Signs message with secret key. RFC8032 5.1.6 */
     function sign(msg, secretKey, options = {}) {
         msg = utils_abytes(msg, undefined, 'message');
         if (prehash)
@@ -13638,10 +11050,6 @@ function edwards_eddsa(Point, cHash, eddsaOpts = {}) {
     }
     // verification rule is either zip215 or rfc8032 / nist186-5. Consult fromHex:
     const verifyOpts = { zip215: true };
-    /**
-     * Verifies EdDSA signature against message and public key. RFC8032 5.1.7.
-     * An extended group equation is checked.
-     */
     function verify(sig, msg, publicKey, options = verifyOpts) {
         const { context, zip215 } = options;
         const len = lengths.signature;
@@ -13701,15 +11109,6 @@ function edwards_eddsa(Point, cHash, eddsaOpts = {}) {
         randomSecretKey,
         isValidSecretKey,
         isValidPublicKey,
-        /**
-         * Converts ed public key to x public key. Uses formula:
-         * - ed25519:
-         *   - `(u, v) = ((1+y)/(1-y), sqrt(-486664)*u/x)`
-         *   - `(x, y) = (sqrt(-486664)*u/v, (u-1)/(u+1))`
-         * - ed448:
-         *   - `(u, v) = ((y-1)/(y+1), sqrt(156324)*u/x)`
-         *   - `(x, y) = (sqrt(156324)*u/v, (1+u)/(1-u))`
-         */
         toMontgomery(publicKey) {
             const { y } = Point.fromBytes(publicKey);
             const size = lengths.publicKey;
@@ -13769,10 +11168,6 @@ function hash_to_curve_normDST(DST) {
         throw new Error('DST must be Uint8Array or ascii string');
     return typeof DST === 'string' ? curves_utils_asciiToBytes(DST) : DST;
 }
-/**
- * Produces a uniformly random byte string using a cryptographic hash function H that outputs b bits.
- * [RFC 9380 5.3.1](https://www.rfc-editor.org/rfc/rfc9380#section-5.3.1).
- */
 function hash_to_curve_expand_message_xmd(msg, DST, lenInBytes, H) {
     utils_abytes(msg);
     curves_utils_asafenumber(lenInBytes);
@@ -13797,13 +11192,6 @@ function hash_to_curve_expand_message_xmd(msg, DST, lenInBytes, H) {
     const pseudo_random_bytes = utils_concatBytes(...b);
     return pseudo_random_bytes.slice(0, lenInBytes);
 }
-/**
- * Produces a uniformly random byte string using an extendable-output function (XOF) H.
- * 1. The collision resistance of H MUST be at least k bits.
- * 2. H MUST be an XOF that has been proved indifferentiable from
- *    a random oracle under a reasonable cryptographic assumption.
- * [RFC 9380 5.3.2](https://www.rfc-editor.org/rfc/rfc9380#section-5.3.2).
- */
 function hash_to_curve_expand_message_xof(msg, DST, lenInBytes, k, H) {
     abytes(msg);
     asafenumber(lenInBytes);
@@ -13824,14 +11212,6 @@ function hash_to_curve_expand_message_xof(msg, DST, lenInBytes, k, H) {
         .update(hash_to_curve_i2osp(DST.length, 1))
         .digest());
 }
-/**
- * Hashes arbitrary-length byte strings to a list of one or more elements of a finite field F.
- * [RFC 9380 5.2](https://www.rfc-editor.org/rfc/rfc9380#section-5.2).
- * @param msg a byte string containing the message to hash
- * @param count the number of elements of F to output
- * @param options `{DST: string, p: bigint, m: number, k: number, expand: 'xmd' | 'xof', hash: H}`, see above
- * @returns [u_0, ..., u_(count - 1)], a list of field elements.
- */
 function hash_to_curve_hash_to_field(msg, count, options) {
     validateObject(options, {
         p: 'bigint',
@@ -13888,7 +11268,6 @@ function hash_to_curve_isogenyMap(field, map) {
     };
 }
 const hash_to_curve_DST_scalar = curves_utils_asciiToBytes('HashToScalar-');
-/** Creates hash-to-curve methods from EC Point and mapToCurve function. See {@link H2CHasher}. */
 function abstract_hash_to_curve_createHasher(Point, mapToCurve, defaults) {
     if (typeof mapToCurve !== 'function')
         throw new Error('mapToCurve() must be defined');
@@ -13919,7 +11298,6 @@ function abstract_hash_to_curve_createHasher(Point, mapToCurve, defaults) {
             const u0 = map(u[0]);
             return clear(u0);
         },
-        /** See {@link H2CHasher} */
         mapToCurve(scalars) {
             // Curves with m=1 accept only single scalar
             if (defaults.m === 1) {
@@ -13946,12 +11324,6 @@ function abstract_hash_to_curve_createHasher(Point, mapToCurve, defaults) {
 }
 //# sourceMappingURL=hash-to-curve.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/abstract/montgomery.js
-/**
- * Montgomery curve methods. It's not really whole montgomery curve,
- * just bunch of very specific methods for X25519 / X448 from
- * [RFC 7748](https://www.rfc-editor.org/rfc/rfc7748)
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -14034,12 +11406,6 @@ function montgomery_montgomery(curveDef) {
         x_3 = modP(x_3 + dummy); // x_3 = x_3 XOR dummy
         return { x_2, x_3 };
     }
-    /**
-     * Montgomery x-only multiplication ladder.
-     * @param pointU u coordinate (x) on Montgomery Curve 25519
-     * @param scalar by which the point would be multiplied
-     * @returns new Point on Montgomery curve
-     */
     function montgomeryLadder(u, scalar) {
         utils_aInRange('u', u, abstract_montgomery_0n, P);
         utils_aInRange('scalar', scalar, minScalar, maxScalar);
@@ -14100,13 +11466,6 @@ function montgomery_montgomery(curveDef) {
 }
 //# sourceMappingURL=montgomery.js.map
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/node_modules/@noble/curves/ed25519.js
-/**
- * ed25519 Twisted Edwards curve with following addons:
- * - X25519 ECDH
- * - Ristretto cofactor elimination
- * - Elligator hash-to-group / point indistinguishability
- * @module
- */
 /*! noble-curves - MIT License (c) 2022 Paul Miller (paulmillr.com) */
 
 
@@ -14200,35 +11559,9 @@ function ed25519_ed25519_domain(data, ctx, phflag) {
 function ed25519_ed(opts) {
     return edwards_eddsa(ed25519_ed25519_Point, sha2_sha512, Object.assign({ adjustScalarBytes: ed25519_adjustScalarBytes }, opts));
 }
-/**
- * ed25519 curve with EdDSA signatures.
- * @example
- * ```js
- * import { ed25519 } from '@noble/curves/ed25519.js';
- * const { secretKey, publicKey } = ed25519.keygen();
- * // const publicKey = ed25519.getPublicKey(secretKey);
- * const msg = new TextEncoder().encode('hello noble');
- * const sig = ed25519.sign(msg, secretKey);
- * const isValid = ed25519.verify(sig, msg, pub); // ZIP215
- * // RFC8032 / FIPS 186-5
- * const isValid2 = ed25519.verify(sig, msg, pub, { zip215: false });
- * ```
- */
 const ed25519_ed25519 = /* @__PURE__ */ ed25519_ed({});
-/** Context version of ed25519 (ctx for domain separation). See {@link ed25519} */
 const ed25519_ed25519ctx = /* @__PURE__ */ ed25519_ed({ domain: ed25519_ed25519_domain });
-/** Prehashed version of ed25519. See {@link ed25519} */
 const ed25519_ed25519ph = /* @__PURE__ */ ed25519_ed({ domain: ed25519_ed25519_domain, prehash: sha2_sha512 });
-/**
- * ECDH using curve25519 aka x25519.
- * @example
- * ```js
- * import { x25519 } from '@noble/curves/ed25519.js';
- * const alice = x25519.keygen();
- * const bob = x25519.keygen();
- * const shared = x25519.getSharedSecret(alice.secretKey, bob.publicKey);
- * ```
- */
 const curves_ed25519_x25519 = /* @__PURE__ */ (() => {
     const P = ed25519_ed25519_CURVE_p;
     return montgomery_montgomery({
@@ -14248,10 +11581,6 @@ const curves_ed25519_x25519 = /* @__PURE__ */ (() => {
 const ed25519_ELL2_C1 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => (ed25519_ed25519_CURVE_p + curves_ed25519_3n) / curves_ed25519_8n)())); // 1. c1 = (q + 3) / 8       # Integer arithmetic
 const ed25519_ELL2_C2 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => ed25519_Fp.pow(curves_ed25519_2n, ed25519_ELL2_C1))())); // 2. c2 = 2^c1
 const ed25519_ELL2_C3 = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => ed25519_Fp.sqrt(ed25519_Fp.neg(ed25519_Fp.ONE)))())); // 3. c3 = sqrt(-1)
-/**
- * RFC 9380 method `map_to_curve_elligator2_curve25519`. Experimental name: may be renamed later.
- * @private
- */
 // prettier-ignore
 function ed25519_map_to_curve_elligator2_curve25519(u) {
     const ELL2_C4 = (ed25519_ed25519_CURVE_p - curves_ed25519_5n) / curves_ed25519_8n; // 4. c4 = (q - 5) / 8       # Integer arithmetic
@@ -14314,7 +11643,6 @@ function ed25519_map_to_curve_elligator2_edwards25519(u) {
     const [xd_inv, yd_inv] = FpInvertBatch(ed25519_Fp, [xd, yd], true); // batch division
     return { x: ed25519_Fp.mul(xn, xd_inv), y: ed25519_Fp.mul(yn, yd_inv) }; //  13. return (xn, xd, yn, yd)
 }
-/** Hashing to ed25519 points / field. RFC 9380 methods. */
 const ed25519_ed25519_hasher = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createHasher(ed25519_ed25519_Point, (scalars) => ed25519_map_to_curve_elligator2_edwards25519(scalars[0]), {
     DST: 'edwards25519_XMD:SHA-512_ELL2_RO_',
     encodeDST: 'edwards25519_XMD:SHA-512_ELL2_NU_',
@@ -14338,11 +11666,6 @@ const ed25519_D_MINUS_ONE_SQ = /* @__PURE__ */ BigInt('4044083434630853685810104
 const ed25519_invertSqrt = (number) => ed25519_uvRatio(curves_ed25519_1n, number);
 const ed25519_MAX_255B = /* @__PURE__ */ BigInt('0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff');
 const ed25519_bytes255ToNumberLE = (bytes) => ed25519_Fp.create(utils_bytesToNumberLE(bytes) & ed25519_MAX_255B);
-/**
- * Computes Elligator map for Ristretto255.
- * Described in [RFC9380](https://www.rfc-editor.org/rfc/rfc9380#appendix-B) and on
- * the [website](https://ristretto.group/formulas/elligator.html).
- */
 function ed25519_calcElligatorRistrettoMap(r0) {
     const { d } = ed25519_ed25519_CURVE;
     const P = ed25519_ed25519_CURVE_p;
@@ -14367,15 +11690,6 @@ function ed25519_calcElligatorRistrettoMap(r0) {
     const W3 = mod(curves_ed25519_1n + s2); // 13
     return new ed25519_ed25519_Point(mod(W0 * W3), mod(W2 * W1), mod(W1 * W3), mod(W0 * W2));
 }
-/**
- * Wrapper over Edwards Point for ristretto255.
- *
- * Each ed25519/EdwardsPoint has 8 different equivalent points. This can be
- * a source of bugs for protocols like ring signatures. Ristretto was created to solve this.
- * Ristretto point operates in X:Y:Z:T extended coordinates like EdwardsPoint,
- * but it should work in its own namespace: do not combine those two.
- * See [RFC9496](https://www.rfc-editor.org/rfc/rfc9496).
- */
 class ed25519_RistrettoPoint extends edwards_PrimeEdwardsPoint {
     // Do NOT change syntax: the following gymnastics is done,
     // because typescript strips comments, which makes bundlers disable tree-shaking.
@@ -14432,18 +11746,9 @@ class ed25519_RistrettoPoint extends edwards_PrimeEdwardsPoint {
             throw new Error('invalid ristretto255 encoding 2');
         return new ed25519_RistrettoPoint(new ed25519_ed25519_Point(x, y, curves_ed25519_1n, t));
     }
-    /**
-     * Converts ristretto-encoded string to ristretto point.
-     * Described in [RFC9496](https://www.rfc-editor.org/rfc/rfc9496#name-decode).
-     * @param hex Ristretto-encoded 32 bytes. Not every 32-byte string is valid ristretto encoding
-     */
     static fromHex(hex) {
         return ed25519_RistrettoPoint.fromBytes(hexToBytes(hex));
     }
-    /**
-     * Encodes ristretto point to Uint8Array.
-     * Described in [RFC9496](https://www.rfc-editor.org/rfc/rfc9496#name-encode).
-     */
     toBytes() {
         let { X, Y, Z, T } = this.ep;
         const P = ed25519_ed25519_CURVE_p;
@@ -14474,10 +11779,6 @@ class ed25519_RistrettoPoint extends edwards_PrimeEdwardsPoint {
             s = mod(-s);
         return ed25519_Fp.toBytes(s); // 11
     }
-    /**
-     * Compares two Ristretto points.
-     * Described in [RFC9496](https://www.rfc-editor.org/rfc/rfc9496#name-equals).
-     */
     equals(other) {
         this.assertSame(other);
         const { X: X1, Y: Y1 } = this.ep;
@@ -14493,21 +11794,8 @@ class ed25519_RistrettoPoint extends edwards_PrimeEdwardsPoint {
     }
 }
 const ed25519_ristretto255 = { Point: ed25519_RistrettoPoint };
-/** Hashing to ristretto255 points / field. RFC 9380 methods. */
 const ed25519_ristretto255_hasher = {
     Point: ed25519_RistrettoPoint,
-    /**
-    * Spec: https://www.rfc-editor.org/rfc/rfc9380.html#name-hashing-to-ristretto255. Caveats:
-    * * There are no test vectors
-    * * encodeToCurve / mapToCurve is undefined
-    * * mapToCurve would be `calcElligatorRistrettoMap(scalars[0])`, not ristretto255_map!
-    * * hashToScalar is undefined too, so we just use OPRF implementation
-    * * We cannot re-use 'createHasher', because ristretto255_map is different algorithm/RFC
-      (os2ip -> bytes255ToNumberLE)
-    * * mapToCurve == calcElligatorRistrettoMap, hashToCurve == ristretto255_map
-    * * hashToScalar is undefined in RFC9380 for ristretto, we are using version from OPRF here, using bytes255ToNumblerLE will create different result if we use bytes255ToNumberLE as os2ip
-    * * current version is closest to spec.
-    */
     hashToCurve(msg, options) {
         // == 'hash_to_ristretto255'
         const DST = options?.DST || 'ristretto255_XMD:SHA-512_R255MAP_RO_';
@@ -14520,13 +11808,6 @@ const ed25519_ristretto255_hasher = {
         const xmd = hash_to_curve_expand_message_xmd(msg, options.DST, 64, sha2_sha512);
         return ed25519_Fn.create(utils_bytesToNumberLE(xmd));
     },
-    /**
-     * HashToCurve-like construction based on RFC 9496 (Element Derivation).
-     * Converts 64 uniform random bytes into a curve point.
-     *
-     * WARNING: This represents an older hash-to-curve construction, preceding the finalization of RFC 9380.
-     * It was later reused as a component in the newer `hash_to_ristretto255` function defined in RFC 9380.
-     */
     deriveToCurve(bytes) {
         // https://www.rfc-editor.org/rfc/rfc9496.html#name-element-derivation
         utils_abytes(bytes, 64);
@@ -14537,7 +11818,6 @@ const ed25519_ristretto255_hasher = {
         return new ed25519_RistrettoPoint(R1.add(R2));
     },
 };
-/** ristretto255 OPRF, defined in RFC 9497. */
 const ed25519_ristretto255_oprf = /* @__PURE__ */ (/* unused pure expression or super */ null && ((() => createORPF({
     name: 'ristretto255-SHA512',
     Point: ed25519_RistrettoPoint,
@@ -14545,12 +11825,6 @@ const ed25519_ristretto255_oprf = /* @__PURE__ */ (/* unused pure expression or 
     hashToGroup: ed25519_ristretto255_hasher.hashToCurve,
     hashToScalar: ed25519_ristretto255_hasher.hashToScalar,
 }))()));
-/**
- * Weird / bogus points, useful for debugging.
- * All 8 ed25519 points of 8-torsion subgroup can be generated from the point
- * T = `26e8958fc2b227b045c3f489f2ef98f0d5dfac05d3c63339b13802886d53fc05`.
- * \u27e8T\u27e9 = { O, T, 2T, 3T, 4T, 5T, 6T, 7T }
- */
 const ed25519_ED25519_TORSION_SUBGROUP = (/* unused pure expression or super */ null && ([
     '0100000000000000000000000000000000000000000000000000000000000000',
     'c7176a703d4dd84fba3c0b760d10670f2a2053fa2c39ccc64ec7fd7792ac037a',
@@ -14763,22 +12037,8 @@ function randomBytesStream(n, chunk) {
 ;// CONCATENATED MODULE: ./node_modules/age-encryption/dist/format.js
 
 
-/**
- * A stanza is a section of an age header. This is part of the low-level
- * {@link Recipient} and {@link Identity} APIs.
- */
 class format_Stanza {
-    /**
-     * All space-separated arguments on the first line of the stanza.
-     * Each argument is a string that does not contain spaces.
-     * The first argument is often a recipient type, which should look like
-     * `example.com/...` to avoid collisions.
-     */
     args;
-    /**
-     * The raw body of the stanza. This is automatically base64-encoded and
-     * split into lines of 48 characters each.
-     */
     body;
     constructor(args, body) {
         this.args = args;
@@ -14876,58 +12136,19 @@ function encodeHeader(recipients, MAC) {
 
 
 
-/**
- * Generate a new native age identity.
- *
- * Currently, this returns an X25519 identity. In the future, this may return a
- * post-quantum hybrid identity like {@link generateHybridIdentity}. To
- * explicitly generate an X25519 identity, use {@link generateX25519Identity}.
- *
- * @returns A promise that resolves to the new identity, a string starting with
- * `AGE-SECRET-KEY-1...`. Use {@link identityToRecipient} to produce the
- * corresponding recipient.
- */
 function generateIdentity() {
     return generateX25519Identity();
 }
-/**
- * Generate a new X25519 native age identity.
- *
- * @returns A promise that resolves to the new identity, a string starting with
- * `AGE-SECRET-KEY-1...`. Use {@link identityToRecipient} to produce the
- * corresponding recipient.
- */
 function generateX25519Identity() {
     const scalar = randomBytes(32);
     const identity = bech32.encodeFromBytes("AGE-SECRET-KEY-", scalar).toUpperCase();
     return Promise.resolve(identity);
 }
-/**
- * Generate a new post-quantum hybrid native age identity.
- *
- * @returns A promise that resolves to the new identity, a string starting with
- * `AGE-SECRET-KEY-PQ-1...`. Use {@link identityToRecipient} to produce the
- * corresponding recipient.
- */
 function generateHybridIdentity() {
     const scalar = randomBytes(32);
     const identity = bech32.encodeFromBytes("AGE-SECRET-KEY-PQ-", scalar).toUpperCase();
     return Promise.resolve(identity);
 }
-/**
- * Convert an age identity to a recipient.
- *
- * @param identity - An age identity, a string starting with
- * `AGE-SECRET-KEY-PQ-1...` or `AGE-SECRET-KEY-1...` or an X25519 private
- * {@link https://developer.mozilla.org/en-US/docs/Web/API/CryptoKey | CryptoKey}
- * object.
- *
- * @returns A promise that resolves to the corresponding recipient, a string
- * starting with `age1...`.
- *
- * @see {@link generateIdentity}
- * @see {@link Decrypter.addIdentity}
- */
 async function identityToRecipient(identity) {
     let scalar;
     if (recipients_isCryptoKey(identity)) {
@@ -15391,14 +12612,6 @@ function ciphertextSize(plaintextSize) {
 
 // eslint-disable-next-line @typescript-eslint/no-unused-vars
 
-/**
- * Encode an age encrypted file using the ASCII armor format, a strict subset of
- * PEM that starts with `-----BEGIN AGE ENCRYPTED FILE-----`.
- *
- * @param file - The raw encrypted file (returned by {@link Encrypter.encrypt}).
- *
- * @returns The ASCII armored file, with a final newline.
- */
 function encode(file) {
     const lines = [];
     lines.push("-----BEGIN AGE ENCRYPTED FILE-----\n");
@@ -15411,17 +12624,6 @@ function encode(file) {
     lines.push("-----END AGE ENCRYPTED FILE-----\n");
     return lines.join("");
 }
-/**
- * Decode an age encrypted file from the ASCII armor format, a strict subset of
- * PEM that starts with `-----BEGIN AGE ENCRYPTED FILE-----`.
- *
- * Extra whitespace before and after the file is ignored, and newlines can be
- * CRLF or LF, but otherwise the format is parsed strictly.
- *
- * @param file - The ASCII armored file.
- *
- * @returns The raw encrypted file (to be passed to {@link Decrypter.decrypt}).
- */
 function decode(file) {
     const lines = file.trim().replaceAll("\r\n", "\n").split("\n");
     if (lines.shift() !== "-----BEGIN AGE ENCRYPTED FILE-----") {
@@ -15461,24 +12663,6 @@ const defaultAlgorithms = [
     { type: "public-key", alg: -7 }, // ECDSA with P-256 and SHA-256
     { type: "public-key", alg: -257 }, // RSA PKCS#1 v1.5 with SHA-256
 ];
-/**
- * Creates a new WebAuthn credential which can be used for encryption and
- * decryption.
- *
- * @returns The identity string to use for encryption or decryption.
- *
- * This string begins with `AGE-PLUGIN-FIDO2PRF-1...` and encodes the credential ID,
- * the relying party ID, and the transport hint.
- *
- * If the credential was created with {@link CreationOptions."type"} set to the
- * default `passkey`, this string is mostly a hint to make selecting the
- * credential easier. If the credential was created with `security-key`, this
- * string is required to encrypt and decrypt files, and can't be regenerated if
- * lost.
- *
- * @see {@link Options.identity}
- * @experimental
- */
 async function createCredential(options) {
     const cred = await navigator.credentials.create({
         publicKey: {
@@ -15572,20 +12756,7 @@ class WebAuthnInternal {
 // For the WebAuthnRecipient and WebAuthnIdentity TSDoc links.
 // eslint-disable-next-line @typescript-eslint/no-unused-vars
 
-/**
- * A {@link Recipient} that symmetrically encrypts file keys using a WebAuthn
- * credential, such as a passkey or a security key.
- *
- * The credential needs to already exist, and support the PRF extension.
- * Usually, it would have been created with {@link createCredential}.
- *
- * @see {@link Encrypter.addRecipient}
- * @experimental
- */
 class WebAuthnRecipient extends (/* unused pure expression or super */ null && (WebAuthnInternal)) {
-    /**
-     * Implements {@link Recipient.wrapFileKey}.
-     */
     async wrapFileKey(fileKey) {
         const nonce = randomBytes(16);
         const results = await this.getCredential(nonce);
@@ -15593,20 +12764,7 @@ class WebAuthnRecipient extends (/* unused pure expression or super */ null && (
         return [new Stanza([label, base64nopad.encode(nonce)], encryptFileKey(fileKey, key))];
     }
 }
-/**
- * An {@link Identity} that symmetrically decrypts file keys using a WebAuthn
- * credential, such as a passkey or a security key.
- *
- * The credential needs to already exist, and support the PRF extension.
- * Usually, it would have been created with {@link createCredential}.
- *
- * @see {@link Decrypter.addIdentity}
- * @experimental
- */
 class WebAuthnIdentity extends (/* unused pure expression or super */ null && (WebAuthnInternal)) {
-    /**
-     * Implements {@link Identity.unwrapFileKey}.
-     */
     async unwrapFileKey(stanzas) {
         for (const s of stanzas) {
             if (s.args.length < 1 || s.args[0] !== label) {
@@ -15690,30 +12848,10 @@ function webauthn_domBuffer(arr) {
 
 
 
-/**
- * Encrypts a file using the given passphrase or recipients.
- *
- * First, call {@link Encrypter.setPassphrase} to set a passphrase for symmetric
- * encryption, or {@link Encrypter.addRecipient} to specify one or more
- * recipients. Then, call {@link Encrypter.encrypt} one or more times to encrypt
- * files using the configured passphrase or recipients.
- */
 class Encrypter {
     passphrase = null;
     scryptWorkFactor = 18;
     recipients = [];
-    /**
-     * Set the passphrase to encrypt the file(s) with. This method can only be
-     * called once, and can't be called if {@link Encrypter.addRecipient} has
-     * been called.
-     *
-     * The passphrase is passed through the scrypt key derivation function, but
-     * it needs to have enough entropy to resist offline brute-force attacks.
-     * You should use at least 8-10 random alphanumeric characters, or 4-5
-     * random words from a list of at least 2000 words.
-     *
-     * @param s - The passphrase to encrypt the file with.
-     */
     setPassphrase(s) {
         if (this.passphrase !== null) {
             throw new Error("can encrypt to at most one passphrase");
@@ -15723,28 +12861,9 @@ class Encrypter {
         }
         this.passphrase = s;
     }
-    /**
-     * Set the scrypt work factor to use when encrypting the file(s) with a
-     * passphrase. The default is 18. Using a lower value will require stronger
-     * passphrases to resist offline brute-force attacks.
-     *
-     * @param logN - The base-2 logarithm of the scrypt work factor.
-     */
     setScryptWorkFactor(logN) {
         this.scryptWorkFactor = logN;
     }
-    /**
-     * Add a recipient to encrypt the file(s) for. This method can be called
-     * multiple times to encrypt the file(s) for multiple recipients.
-     *
-     * This version supports native X25519 recipients (`age1...`), hybrid
-     * post-quantum recipients (`age1pq1...`), tag recipients (`age1tag1...`),
-     * and hybrid tag recipients (`age1tagpq1...`).
-     *
-     * @param s - The recipient to encrypt the file for. Either a string
-     * beginning with `age1...` or an object implementing the {@link Recipient}
-     * interface.
-     */
     addRecipient(s) {
         if (this.passphrase !== null) {
             throw new Error("can't encrypt to both recipients and passphrases");
@@ -15798,48 +12917,11 @@ class Encrypter {
         });
     }
 }
-/**
- * Decrypts a file using the given identities.
- *
- * First, call {@link Decrypter.addPassphrase} to set a passphrase for symmetric
- * decryption, and/or {@link Decrypter.addIdentity} to specify one or more
- * identities. All passphrases and/or identities are tried in parallel for each
- * file. Then, call {@link Decrypter.decrypt} one or more times to decrypt files
- * using the configured passphrase and/or identities.
- */
 class Decrypter {
     identities = [];
-    /**
-     * Add a passphrase to decrypt password-encrypted file(s) with. This method
-     * can be called multiple times to try multiple passphrases.
-     *
-     * @param s - The passphrase to decrypt the file with.
-     */
     addPassphrase(s) {
         this.identities.push(new ScryptIdentity(s));
     }
-    /**
-     * Add an identity to decrypt file(s) with. This method can be called
-     * multiple times to try multiple identities.
-     *
-     * @param s - The identity to decrypt the file with. Either a string
-     * beginning with `AGE-SECRET-KEY-PQ-1...` or `AGE-SECRET-KEY-1...`, an
-     * X25519 private
-     * {@link https://developer.mozilla.org/en-US/docs/Web/API/CryptoKey | CryptoKey}
-     * object, or an object implementing the {@link Identity} interface.
-     *
-     * A CryptoKey object must have
-     * {@link https://developer.mozilla.org/en-US/docs/Web/API/CryptoKey/type | type}
-     * `private`,
-     * {@link https://developer.mozilla.org/en-US/docs/Web/API/CryptoKey/algorithm | algorithm}
-     * `{name: 'X25519'}`, and
-     * {@link https://developer.mozilla.org/en-US/docs/Web/API/CryptoKey/usages | usages}
-     * `["deriveBits"]`. For example:
-     * ```js
-     * const keyPair = await crypto.subtle.generateKey({ name: "X25519" }, false, ["deriveBits"])
-     * decrypter.addIdentity(key.privateKey)
-     * ```
-     */
     addIdentity(s) {
         if (dist_isCryptoKey(s)) {
             this.identities.push(new X25519Identity(s));
@@ -15876,19 +12958,6 @@ class Decrypter {
             return await readAllString(out);
         return await readAll(out);
     }
-    /**
-     * Decrypt the file key from a detached header. This is a low-level
-     * function that can be used to implement delegated decryption logic.
-     * Most users won't need this.
-     *
-     * It is the caller's responsibility to keep track of what file the
-     * returned file key decrypts, and to ensure the file key is not used
-     * for any other purpose.
-     *
-     * @param header - The file's textual header, including the MAC.
-     *
-     * @returns The file key used to encrypt the file.
-     */
     async decryptHeader(header) {
         return (await this.decryptHeaderInternal(stream(header))).fileKey;
     }
@@ -15932,4 +13001,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

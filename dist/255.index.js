@@ -21,12 +21,10 @@ exports.modules = {
 
 
 const TIMEOUT_MS = 3000;
-/** Asks a member in two ways, because its status needs no quorum, and the member list needs no role. */
 const askClusterId = async (route) => {
     const status = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
     return status.ok ? status : (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
 };
-/** Returns the cluster ID that a member reports, or else the one in its WAL. Never rejects. */
 const readClusterId = async (site, { clientUrl }) => {
     const access = { endpoint: clientUrl, commandTimeoutMs: TIMEOUT_MS };
     const answer = await askClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
@@ -57,13 +55,7 @@ const readClusterId = async (site, { clientUrl }) => {
 
 
 const VALID_DAYS = 3650;
-/** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
 const CA_KEY_USAGE = 0b0000_0110;
-/**
- * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/manual-setup.md creates
- * with openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
- * machine's.
- */
 const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
     const { publicKey, privateKeyPem } = await (0,_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .generateKey */ .rh)(keyType);
     const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
@@ -81,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 8164:
+/***/ 5737:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -108,6 +100,8 @@ var cluster_desired = __webpack_require__(90672);
 var cluster_sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/cluster/status/divergence.ts
 var divergence = __webpack_require__(78663);
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -126,14 +120,8 @@ var cluster_version = __webpack_require__(98898);
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 const PASSED = { ok: true };
-/** Returns a refusal that waiting may resolve and that blames no member. */
 const notYet = (reason) => ({ ok: false, reason, final: false });
-/** Returns the reason, prefixed with the member's name unless that is the current member, `inHand`. */
 const describeRefusal = ({ member, reason }, inHand) => (member === undefined || member === inHand ? reason : `${member}: ${reason}`);
-/**
- * Returns the member and the reason of a failed check, as fields for `rollFailure`; no fields if the check
- * passed.
- */
 const refusalFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
 
 ;// CONCATENATED MODULE: ./src/engine/view.ts
@@ -142,15 +130,7 @@ const findMember = (view, name) => view.members.find((member) => member.name ===
 const findLeader = (view) => view.members.find(({ status }) => status !== undefined && status.leader === status.memberId);
 const findMemberId = (view, name) => view.listed?.find((listed) => listed.name === name)?.id ?? findMember(view, name)?.status?.memberId;
 const isHostUnreachable = (view, member) => findMember(view, member)?.activeState === '';
-/**
- * Returns the newest revision that any member reported, or "0" (etcd's "latest") if none did. The members'
- * data is compared at this revision, because an older one would hide lost writes.
- */
 const newestRevision = ({ members }) => (0,divergence/* highestRevision */.se)(members.flatMap(({ status }) => status?.revision ?? []));
-/**
- * Checks whether a member has already left or has not joined yet, so that its health does not matter. A
- * leaving member counts until it is removed. `done` names the members whose turn is over.
- */
 const isOutsideCluster = ({ name, joins, leaves }, done) => (done.includes(name) ? leaves !== undefined : joins !== undefined);
 const voterNames = ({ members }) => members.filter(({ votes }) => votes).map(({ name }) => name);
 const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(act);
@@ -163,11 +143,6 @@ const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'mov
 
 
 
-/**
- * Returns the first health check that a member fails, or a pass. With `vouchedFor`, only the service and the
- * process are checked. Otherwise an active service is not sufficient: etcd also sends READY=1 when it stops
- * before it has joined (server/etcdmain/etcd.go).
- */
 const judgeMember = (view, want) => {
     const refusal = (condition, reason, final) => {
         return { ok: false, reason, member: want.name, final, condition };
@@ -219,11 +194,6 @@ const judgeMember = (view, want) => {
     }
     return PASSED;
 };
-/**
- * Checks that the responding members outside `except` are connected in both directions, unless a coming
- * restart repairs that. With `of`, only that member's links count. `etcd_network_active_peers` is 0 for a
- * peer that a member cannot dial, even while that peer reaches it. Members without metrics pass.
- */
 const judgeLinks = (view, want) => {
     const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name));
     for (const from of up) {
@@ -243,26 +213,16 @@ const judgeLinks = (view, want) => {
     }
     return PASSED;
 };
-/** Checks whether `from` has an outgoing connection to `to`; true if that is unknown. */
 const isLinked = (from, to, { ids }) => {
     const id = to.status?.memberId ?? ids.get(to.name);
     return from.peers === undefined || id === undefined || from.peers.includes(id);
 };
-/**
- * Checks whether a missing connection is tolerated because a coming restart will repair it. Until then the
- * opposite direction is enough. Two members that both await their restart need no connection at all, as long
- * as some member reaches a quorum.
- */
 const isMissingLinkExcused = (from, to, up, want) => {
     const [own, other] = [pendingLinkRepair(from, want), pendingLinkRepair(to, want)];
     if (own !== undefined && other !== undefined && someoneReachesQuorum(up, want))
         return true;
     return (own !== undefined || other === 'all') && isLinked(to, from, want);
 };
-/**
- * Returns which missing peer connections the member's coming restart will repair. Undefined if there are
- * none, or if the member is in `done`.
- */
 const pendingLinkRepair = ({ name: of }, { members, done }) => done.includes(of) ? undefined : members.find(({ name }) => name === of)?.mendsLinks;
 const someoneReachesQuorum = (up, want) => {
     const voters = voterNames(want);
@@ -272,11 +232,6 @@ const someoneReachesQuorum = (up, want) => {
         return reached.length >= (0,cluster_member/* quorumOf */.NI)(voters.length);
     });
 };
-/**
- * Checks the cluster's health and returns the first refusal: unchanged member list, healthy members, one
- * leader, no alarm, free quota, no revert timer, peer connections, cluster version. To allow a repair, passes
- * unchecked if no member returned the member list and the voters outside `except` are no quorum.
- */
 const judgeCluster = (view, asked) => {
     const want = forCurrentMembers(asked);
     if (isQuorumLost(view, want))
@@ -310,10 +265,6 @@ const finalRefusal = (reason, member) => ({
     member,
     final: true,
 });
-/**
- * Checks that the member list has exactly the expected members, all of them started voters. Members that are
- * joining or leaving may be listed or not.
- */
 const judgeMemberList = ({ listed }, { ids, task, changing, except }) => {
     if (!listed)
         return notYet('no healthy member returned the member list');
@@ -392,11 +343,6 @@ const judgeTimers = ({ members }, { except }) => {
         ? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
         : PASSED;
 };
-/**
- * Checks that the cluster version has reached the target minor. Passes while a member still awaits its
- * change, or if that version is unknown. The leader raises it within seconds (etcd
- * server/etcdserver/version/monitor.go).
- */
 const judgeClusterVersion = (view, { task, done }) => {
     const asked = task.members.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version));
     const settled = task.members.every(({ name }) => done.includes(name)) && new Set(asked).size === 1 && asked[0] !== '';
@@ -404,12 +350,6 @@ const judgeClusterVersion = (view, { task, done }) => {
         return PASSED;
     return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`);
 };
-/**
- * Returns why no member may be restarted with the release `target` now, if that is of an older minor than
- * some run. Their data must have its format, and keep it: the cluster version rises within seconds unless a
- * downgrade is enabled or some member holds it down. The flag alone says nothing, because a leader on 3.5
- * ends a downgrade while others still run 3.6 (server/etcdserver/cluster_util.go, isMatchedVersions).
- */
 const whyCannotGoBack = ({ members }, target) => {
     const ahead = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
         ? [{ name, ...status }]
@@ -432,11 +372,6 @@ const JUDGES = {
     'links up': judgeAllLinks,
     'cluster version': judgeClusterVersion,
 };
-/**
- * Checks that the members' hashes match. Compares only members of one version, because the hash's input
- * differs between minors. Different compact revisions mean that a compaction is in progress, and call for a
- * retry (etcd tests/robustness/client/kvhash.go).
- */
 const judgeSameData = (hashes, view) => {
     const firsts = new Map();
     for (const hash of hashes) {
@@ -462,11 +397,9 @@ const judgeSameData = (hashes, view) => {
 // EXTERNAL MODULE: ./src/cluster/roll/turn.ts
 var roll_turn = __webpack_require__(61077);
 ;// CONCATENATED MODULE: ./src/engine/crash-watch.ts
-/** Remembers which members have crashed after their change. */
 class CrashWatch {
     crashed = new Set();
     #watched = new Set();
-    /** Members with a new process that the counter does not explain, until their journal has been read. */
     #replaced = new Set();
     #known = new Map();
     constructor({ members }) {
@@ -477,14 +410,9 @@ class CrashWatch {
             this.#known.set(name, processAtPlan);
         }
     }
-    /** Counts the crashes of a member from the latest query of its host on. */
     watch(member) {
         this.#watched.add(member);
     }
-    /**
-     * Observes the cluster as `ClusterDriver.observe` does. Also queries the host of a watched member, unless
-     * its metrics show that its process is still the same.
-     */
     async observe(driver, closely) {
         const view = await this.#query(driver, closely);
         // A restart by hand or a reboot resets the counter, so only the journal shows a crash before it.
@@ -535,13 +463,6 @@ class CrashWatch {
 
 
 const describeUnhealthy = (sick) => sick.map((one) => describeRefusal(one)).join('; ');
-/**
- * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
- * connection, then the other followers in the order of `hosts`, and the leader last.
- *
- * No member is chosen while another voter is unhealthy. The exception is a member that is down anyway,
- * because restarting it costs no vote. `done` names the finished members, `sick` all unhealthy voters.
- */
 const nextMember = (view, task, done, sick) => {
     const waiting = task.members
         .filter(({ name, roll }) => roll && !done.includes(name))
@@ -588,10 +509,6 @@ const createState = (task, policy, driver, signal, rules, listener) => {
     signal.addEventListener('abort', () => (work.cancelledAt ??= driver.now()), { once: true });
     return work;
 };
-/**
- * Wraps the driver so that `onAction` runs before every call that changes something or takes time.
- * Observations and the user's hooks do not trigger `onAction`; `callHook` in end-of-turn.ts handles those.
- */
 const watchActions = (driver, onAction) => {
     const { health, turns } = driver;
     const action = (method) => (...args) => {
@@ -640,11 +557,6 @@ const watchActions = (driver, onAction) => {
         }),
     };
 };
-/**
- * Returns a view of the cluster, with the leader's raft index at the previous observation. Also queries the
- * hosts in `closely`, by default all. Reuses the last observation if it covers those hosts and no action or
- * wait has followed. Throws if nothing can be queried.
- */
 const observe = async (work, closely) => {
     if (work.cachedView && coversHosts(work.cachedView, closely))
         return work.cachedView;
@@ -655,13 +567,7 @@ const observe = async (work, closely) => {
     work.cachedView = { view, index, closely };
     return work.cachedView;
 };
-/** The longest call, in milliseconds, after which the preceding observation is still valid. */
 const BRIEF_MS = 500;
-/**
- * Runs `call`, and keeps the cached observation if the call took at most half a second, because a new
- * observation puts load on every member. The call must leave the members running as they are. Do not use this
- * right before a restart, which needs a fresh observation.
- */
 const callKeepingCachedView = async (work, call) => {
     const { cachedView, driver } = work;
     const began = driver.now();
@@ -670,7 +576,6 @@ const callKeepingCachedView = async (work, call) => {
         work.cachedView = cachedView;
     return result;
 };
-/** Marks a member's rollback timer as stopped in the cached observation, if there is one. */
 const noteConfirmed = (work, member) => {
     if (!work.cachedView)
         return;
@@ -679,7 +584,6 @@ const noteConfirmed = (work, member) => {
     work.cachedView = { ...work.cachedView, view: { ...view, members } };
 };
 const coversHosts = ({ closely: seen }, closely) => seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false);
-/** Returns the members that need no more work: changed by this run, or up to date already. */
 const doneMembers = ({ task, rolled }) => task.members.filter(({ name, roll }) => !roll || rolled.includes(name)).map(({ name }) => name);
 const remainingMembers = (work) => {
     const done = doneMembers(work);
@@ -690,13 +594,7 @@ const successResult = ({ rolled }) => ({
     reverted: undefined,
     untouched: [],
 });
-/**
- * Returns the option of `waitFor` that says which hosts to query besides etcd. All hosts are queried before
- * the first member's change and after the last, because an earlier run may have left a revert timer. None are
- * in between, because the locks keep other runs out.
- */
 const hostsToQuery = (work) => work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {};
-/** Returns the version that a member must serve afterwards; empty means any. */
 const targetVersion = ({ task }, member) => task.members.find(({ name }) => name === member)?.version ?? '';
 const memberRequirements = ({ task, ids }, member) => ({
     name: member,
@@ -705,12 +603,6 @@ const memberRequirements = ({ task, ids }, member) => ({
     version: task.members.find(({ name }) => name === member)?.version,
 });
 const judgeAllExcept = (work, except) => (view, index) => work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index });
-/**
- * Returns a health check of one member and its peer connections, for repeated use. The check also fails if
- * etcd is no longer `want.process` or, without that, the first process that passed. For a member in `sick`,
- * it ignores `want.process` and the connections: that member may need a restart, and a revert would only make
- * it unhealthy again.
- */
 const steadyMemberCheck = (work, want, sick = []) => {
     let process = sick.includes(want.name) ? undefined : want.process;
     return (view, index) => {
@@ -722,7 +614,6 @@ const steadyMemberCheck = (work, want, sick = []) => {
         return sick.includes(want.name) ? verdict : judgeMemberLinks(work, want.name, view);
     };
 };
-/** Checks the connections from and to a member, and blames that member whichever end reports a failure. */
 const judgeMemberLinks = (work, member, view) => {
     const { task, ids } = work;
     const done = [...doneMembers(work), member];
@@ -731,16 +622,11 @@ const judgeMemberLinks = (work, member, view) => {
         return verdict;
     return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' };
 };
-/** Returns every member that is unhealthy in this view, whatever version it serves. */
 const unhealthyMembers = (work, view, index) => work.task.members.flatMap(({ name }) => {
     const want = { name, clusterId: work.task.clusterId, memberId: work.ids.get(name), index };
     const verdict = work.rules.judgeMember(view, want);
     return verdict.ok ? [] : [{ member: name, reason: verdict.reason }];
 });
-/**
- * Starts a phase of a member, or of the cluster if `member` is empty, unless it is the current one. Ends the
- * previous phase as successful.
- */
 const enterPhase = (work, member, phase, at = work.driver.now()) => {
     if (work.currentPhase?.member === member && work.currentPhase.phase === phase)
         return;
@@ -766,10 +652,6 @@ const recordVerdict = (work, verdict) => {
         work.currentPhase.verdict = verdict;
     work.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, work.currentPhase?.member));
 };
-/**
- * Returns the voters that serve in this view. Removed members are excluded: they respond like voters for
- * about another second (etcd server/etcdserver/server.go, applyConfChange).
- */
 const servingVoters = (work, { members }) => {
     const done = doneMembers(work);
     const away = work.task.members.filter((member) => isOutsideCluster(member, done)).map(({ name }) => name);
@@ -777,6 +659,7 @@ const servingVoters = (work, { members }) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/stop.ts
+
 
 
 
@@ -865,10 +748,8 @@ const WORDS = {
     move: MOVE_WORDS,
 };
 const wordsForTask = ({ act = 'roll' }) => WORDS[act];
-/** The failure of a roll that stopped early, with its progress. */
 class RollFailure extends src_failure/* Failure */.HR {
     result;
-    /** True if a cancel was the only reason to stop. */
     cancelled;
     constructor(facts, result, cancelled) {
         super({ ...facts, isDiagnosed: true });
@@ -880,8 +761,7 @@ class RollFailure extends src_failure/* Failure */.HR {
         return new RollFailure((0,src_failure/* replaceFacts */.sQ)(this.facts, more), this.result, this.cancelled);
     }
 }
-const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} };
-/** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
+const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {}, fixFirst: '' };
 const rollFailure = (work, stop) => {
     const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop;
     const words = wordsForTask(work.task);
@@ -921,7 +801,6 @@ const nextStepAfter = ({ slowMember, startingMember }, stop) => {
     }
     return slowMember === undefined ? step : (0,src_failure/* joinSteps */.c9)([diagnoseSlowMember(slowMember), step]);
 };
-/** Has no command, because only the user can tell how long the member needs. */
 const waitLonger = (situation) => ({
     next: `${situation}: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest`,
     nextRun: null,
@@ -930,20 +809,12 @@ const diagnoseSlowMember = (member) => ({
     next: `${member} answers but does not keep up, and the diagnose operation shows whether its disk or a link is slow`,
     nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
 });
-const cancelledBefore = (work, what) => rollFailure(work, { what: `the run was cancelled before ${what}`, cancelled: true });
-/**
- * Returns the advice ending in "run again: the next run continues from here", without saying "run again"
- * twice.
- */
+const cancelledBefore = (work, what) => rollFailure(work, { what: `${(0,abort/* describeAbort */.e$)(work.signal)} before ${what}`, cancelled: true });
 const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }) => ({
     next: fixFirst === '' ? src_failure/* RUN_AGAIN */.Bs : (0,src_failure/* andThen */.hg)(fixFirst, src_failure/* RUN_AGAIN */.Bs),
     nextRun,
     fixFirst,
 });
-/**
- * Extracts reason, state and advice from the error of a step, as fields for `rollFailure`. Unless it is a
- * Failure with both reason and advice, its whole message becomes the reason.
- */
 const causeFacts = (cause) => {
     const { why, state } = cause instanceof src_failure/* Failure */.HR ? cause.facts : {};
     const step = cause instanceof src_failure/* Failure */.HR ? (0,src_failure/* stepIn */.eC)(cause.facts) : undefined;
@@ -965,15 +836,10 @@ var roll_history = __webpack_require__(2544);
 
 
 
-/** A member that was started while others were down may need further starts until the quorum is back. */
 const watchForCrashes = ({ task, crashWatch }, { member, sick }) => {
     if (restartsMembers(task) && sick.every((name) => name === member))
         crashWatch.watch(member);
 };
-/**
- * Returns why a turn must not go ahead, if another member has crashed since its change. A repair takes down
- * nothing that runs, so it goes ahead unless it may complete a minor upgrade.
- */
 const crashStop = (work, turn) => {
     const [member] = work.crashWatch.crashed;
     if (member === undefined || (turn.sick.length > 0 && !work.task.minorUpgrade))
@@ -990,7 +856,6 @@ const crashStop = (work, turn) => {
             : { next: (0,roll_history/* crashAdvice */.M1)(member, upgradesFrom), nextRun: null }),
     };
 };
-/** Throws RollFailure if a member has crashed since its own change. */
 const requireNoCrash = (work, turn) => {
     const stop = crashStop(work, turn);
     if (stop)
@@ -1005,8 +870,8 @@ var group_by = __webpack_require__(47891);
 var finding = __webpack_require__(91071);
 // EXTERNAL MODULE: ./src/cluster/status/client-port.ts
 var client_port = __webpack_require__(84220);
-// EXTERNAL MODULE: ./src/health/evaluate.ts + 18 modules
-var evaluate = __webpack_require__(51647);
+// EXTERNAL MODULE: ./src/health/evaluate.ts + 19 modules
+var evaluate = __webpack_require__(54908);
 ;// CONCATENATED MODULE: ./src/engine/regressions.ts
 
 
@@ -1038,7 +903,8 @@ const errorKeys = ({ kind, members }) => (members.length > 0 ? members : ['*']).
 const baselineOf = (sample) => {
     const verdict = evaluateSample(sample);
     const { clientPort } = sample.signals;
-    const unchecked = (verdict.unchecked ?? []).map(({ kind }) => kind);
+    // A failed read is no evidence that an error existed, so it excuses none.
+    const unchecked = (verdict.unchecked ?? []).filter((gap) => !gap.isUnexpected).map(({ kind }) => kind);
     return {
         excused: [...errorFindings(verdict).flatMap(errorKeys), ...unchecked],
         openAt: clientPort?.ok && clientPort.value.isOpen
@@ -1047,7 +913,6 @@ const baselineOf = (sample) => {
     };
 };
 const uncheckedInSample = (sample) => evaluateSample(sample).unchecked ?? [];
-/** Returns the errors that `before` does not excuse. A client port that has closed counts as an error. */
 const compareWithBaseline = (before, after) => {
     const isNew = (error) => !before.excused.includes(error.kind) && errorKeys(error).some((key) => !before.excused.includes(key));
     const errors = errorFindings(evaluateSample(after)).filter(isNew);
@@ -1079,9 +944,7 @@ const compareClientPort = ({ openAt: [oldAddress, ...oldListeners] }, { member, 
 
 ;// CONCATENATED MODULE: ./src/engine/peers-with-tls.ts
 const PEERS_CANNOT_CONNECT = 'the other members cannot connect to it with TLS';
-/** Members dial a peer ten times a second, so one that can connect has done so long before. */
 const CONNECT_MS = 10_000;
-/** Waits, at most until `latest`, for so many `others` to be connected to a member. Throws Error. */
 const requireConnectedPeers = async (work, member, others, latest = Infinity) => {
     const { driver } = work;
     const until = Math.min(driver.now() + CONNECT_MS, latest);
@@ -1102,36 +965,26 @@ var exit_reason = __webpack_require__(6193);
 
 
 
-/** Conditions that can fail without the member having returned its status. */
 const CONDITIONS_WITHOUT_STATUS = new Set([
     undefined,
     'members healthy',
     ...phase/* MEMBER_CONDITIONS */.Y.slice(0, phase/* MEMBER_CONDITIONS */.Y.indexOf('answers') + 1),
 ]);
-/** Checks whether a refusal comes from etcd's own status, rather than from systemd or a missing response. */
 const isBasedOnStatus = ({ condition }) => !CONDITIONS_WITHOUT_STATUS.has(condition);
-/** Keeps the earlier reason so that one missed response does not hide the real cause. */
 const withEarlierReason = (last, earlier) => earlier === undefined || isBasedOnStatus(last)
     ? last
     : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` };
-/** Returns the member that a refusal blames, if it answers and sees a leader, but does not keep up. */
 const slowMemberIn = (view, index, { member }) => {
     if (member === undefined)
         return undefined;
     const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index });
     return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined;
 };
-/** Returns the member that a refusal blames, if its service is still in its first attempt to start. */
 const startingMemberIn = (view, verdict) => {
     const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member);
     const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart');
     return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined;
 };
-/**
- * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
- * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
- * check. Never throws.
- */
 const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop', onPass }) => {
     const { driver, policy } = work;
     // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
@@ -1140,9 +993,7 @@ const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop
     let passes = 0;
     let view;
     let verdict = notYet('not checked yet');
-    /** The latest refusal that is based on a status, since the check last passed. */
     let answered;
-    /** The start of the current series of passing observations. */
     let since;
     let slowMember;
     const began = driver.now();
@@ -1198,10 +1049,6 @@ const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop
         await driver.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal);
     }
 };
-/**
- * Logs the journal of a restarted member, and returns why the member is unhealthy. That is `reason`, unless
- * its service is not active and the journal says more. Never throws.
- */
 const whyUnhealthy = async ({ driver }, member, reason, seen) => {
     let words = exit_reason/* NO_EXIT_REASON */.yc;
     try {
@@ -1230,7 +1077,6 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 
 
 
-/** Returns the marker for a member whose soak is still to come, or undefined if the task has no turns. */
 const turnBeforeSoak = (work, member) => {
     const { act = 'roll' } = work.task;
     const { hasBeforeHook = false, hasAfterHook = false } = work.policy;
@@ -1245,7 +1091,6 @@ const turnBeforeSoak = (work, member) => {
         mayBeDrained: (hasBeforeHook && hasAfterHook) || earlier?.mayBeDrained === true,
     };
 };
-/** Returns the marker to write if the member's soak is cut short or postponed, unless none is needed. */
 const pendingSoak = (work, member) => work.policy.soakMs > 0 && !work.driver.turns.unfinished.get(member)?.needsSoak
     ? turnBeforeSoak(work, member)
     : undefined;
@@ -1258,23 +1103,17 @@ const updateMarker = async (work, member, update) => {
         throw rollFailure(work, { what, member, shown: true, ...causeFacts(cause), cause });
     }
 };
-/** Records that the member's turn begins, if the run has `after-member`. Throws RollFailure. */
 const recordTurnBegun = async (work, member) => {
     const turn = work.policy.hasAfterHook && turnBeforeSoak(work, member);
     if (turn)
         await updateMarker(work, member, () => work.driver.turns.save(turn));
 };
-/** Spares the next run a second soak if `after-member` does not succeed. Throws RollFailure. */
 const recordSoakPassed = async (work, member) => {
     const { turns } = work.driver;
     const turn = turns.unfinished.get(member);
     if (turn?.needsSoak && turn.needsHook)
         await updateMarker(work, member, () => turns.save({ ...turn, needsSoak: false }));
 };
-/**
- * Deletes the member's marker file, if it has one. A run without `after-member`, such as a scheduled one,
- * keeps that of a drained member, so that a later run can still put the member back. Throws RollFailure.
- */
 const recordTurnEnded = async (work, member) => {
     const { turns } = work.driver;
     const turn = turns.unfinished.get(member);
@@ -1282,10 +1121,6 @@ const recordTurnEnded = async (work, member) => {
     if (turn && (work.policy.hasAfterHook || hasLeft || !(0,roll_turn/* waitsForHook */.ju)(turn)))
         await updateMarker(work, member, () => turns.delete(member));
 };
-/**
- * Waits until a member that has no rollback timer has stayed healthy for the soak time. If it has not, or the
- * run is cancelled, leaves the soak to the next run. Never throws.
- */
 const soakMember = async (work, member, { judge, busyMs = 0, soakMs = work.policy.soakMs }) => {
     const { driver, policy } = work;
     enterPhase(work, member, 'join');
@@ -1320,12 +1155,6 @@ const soakMember = async (work, member, { judge, busyMs = 0, soakMs = work.polic
 
 
 
-/**
- * Confirms a member's change: stops the host's revert timer and writes the text `done` to the host's journal.
- * Returns `reverted` if the timer has fired already. Retries until the host responds, and returns `unknown`
- * once the timer is due or the grace period of a cancel ends. Unless the member `isSoaked`, the host also
- * records that its soak is unfinished.
- */
 const sendConfirmation = async (work, { member, armedUntil }, { done, isSoaked = false } = {}) => {
     const { driver, policy } = work;
     const turn = isSoaked ? undefined : pendingSoak(work, member);
@@ -1346,13 +1175,7 @@ const sendConfirmation = async (work, { member, armedUntil }, { done, isSoaked =
     }
 };
 const ATTEMPTS = 3;
-/** A change must be confirmed at least this long before the timer fires. */
 const RESERVE_MS = 15_000;
-/**
- * Reverts the member, waits for its health, and returns the failure for the caller to throw. Keeps the change
- * if the cluster rejects the old version, or if a revert would take a second member down. Leaves the revert
- * to the host's timer if the host does not respond. Never throws.
- */
 const revertAndExplain = async (work, pending, { what, why: reason, blames, cause, seen, started = true }) => {
     const { member } = pending;
     endPhase(work, false);
@@ -1405,11 +1228,6 @@ const revertAndExplain = async (work, pending, { what, why: reason, blames, caus
     return rollFailure(work, { ...stop, reverted: true, state });
 };
 const describeTimer = ({ driver }, { armedUntil }) => `its host rolls it back automatically within ${(0,format/* formatDuration */.a3)(Math.max(0, armedUntil - driver.now()))}`;
-/**
- * Returns why reverting the member would take a second member down, or undefined if a revert is safe. It is
- * safe if the member still runs its old process or is unhealthy itself, or if all others are healthy. Waits
- * for that as long as the revert timer allows.
- */
 const findRevertObstacle = async (work, { member, armedUntil, pid }) => {
     const judge = (view, index) => {
         if (pid && pid === findMember(view, member)?.mainPid)
@@ -1425,11 +1243,6 @@ const findRevertObstacle = async (work, { member, armedUntil, pid }) => {
         return undefined;
     return { reason: describeRefusal(verdict), member: verdict.member, silent: isHostUnreachable(view, member) };
 };
-/**
- * Waits until a rolled-back member has stayed healthy for the soak time, records the rollback in its host's
- * journal, and returns a clause that describes the member's state, healthy or not. After a cancel the wait is
- * short, and one healthy observation is enough.
- */
 const awaitAndDescribeRevert = async (work, { member, version }) => {
     const { driver, policy, task, ids } = work;
     const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
@@ -1459,12 +1272,7 @@ const callWithRetries = async ({ driver, policy }, call) => {
     }
     return call();
 };
-/** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
 const tryRevert = (work, member) => callWithRetries(work, () => work.driver.revert(member)).then(() => undefined, src_failure/* errorClause */.Y7);
-/**
- * Checks whether the cluster version has moved to the new minor, after which the old binary refuses to start.
- * That happens within seconds once all members run the new one.
- */
 const isPastPointOfNoReturn = (work, { member, version }, seen) => {
     if (!work.task.minorUpgrade || version === undefined)
         return false;
@@ -1472,16 +1280,6 @@ const isPastPointOfNoReturn = (work, { member, version }, seen) => {
     return (0,cluster_version/* minorOf */.Hs)(version) !== asked && (0,cluster_version/* minorOf */.Hs)(seen?.clusterVersion ?? '') === asked;
 };
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either';
-/**
- * Confirms or rolls back each member that an earlier run left with a rollback timer, which could otherwise
- * fire while another member is down. A member that needs this run's change is rolled back, so that a later
- * rollback restores files that are known to work. An up-to-date member is checked and confirmed, but it is
- * rolled back if its certificate is newer than its process, because open connections do not verify that
- * certificate.
- *
- * Rolling back an up-to-date member makes the plan outdated, so this function then throws RollFailure unless
- * `then` is `replan`. It also throws if a host does not respond or a step fails.
- */
 const settleUnconfirmedMembers = async (work, then) => {
     const { driver, policy } = work;
     const until = driver.now() + policy.timeoutMs;
@@ -1530,12 +1328,6 @@ const judgeHostsRespond = ({ members }) => {
     const { name, reason } = silent;
     return { ok: false, reason: reason || 'its host does not answer', member: name, final: false };
 };
-/**
- * Confirms or reverts an earlier run's change of a member whose files are up to date. Returns `taken back` if
- * it reverted a change that cannot be verified, and `reverted` if the timer fired first. Without a quorum, a
- * member that was down and now runs with its new certificate is confirmed without a health check. Throws
- * RollFailure.
- */
 const settleLeftover = async (work, pending, { mainPid, subState }) => {
     const { driver, task } = work;
     const { member } = pending;
@@ -1560,10 +1352,6 @@ const settleLeftover = async (work, pending, { mainPid, subState }) => {
     await revertLeftover(work, member);
     return 'taken back';
 };
-/**
- * Confirms an earlier run's change once the member has stayed healthy. Returns `reverted` if the timer fires
- * first. Reverts an unhealthy member and throws RollFailure.
- */
 const soakAndConfirm = async (work, pending) => {
     const { driver, policy } = work;
     const { member } = pending;
@@ -1580,7 +1368,7 @@ const soakAndConfirm = async (work, pending) => {
         return 'reverted';
     }
     if (!verdict.ok) {
-        const what = 'an earlier run left it unconfirmed, and it did not become healthy';
+        const what = `${member} did not become healthy after an earlier run left it unconfirmed`;
         throw await revertAndExplain(work, pending, { what, why: verdict.reason, seen: view });
     }
     if (work.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
@@ -1603,7 +1391,6 @@ const confirmLeftover = async (work, pending, done) => {
     const why = 'its host did not answer';
     throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true });
 };
-/** A rollback restarts the member, so if the member is serving, all other members must be healthy first. */
 const revertWhenSafe = async (work, pending) => {
     const { driver, policy } = work;
     const { member } = pending;
@@ -1659,10 +1446,8 @@ const recordCertificateRevert = async (work, member) => {
 
 
 
-/** Longer than the engine's poll interval, because each attempt starts processes on the host. */
 const RETRY_MS = 500;
 const hasRegressionGate = ({ driver, task }) => driver.health !== undefined && restartsMembers(task);
-/** Reads a member's host before its restart. Returns undefined if the task restarts nothing. */
 const sampleHostBeforeRestart = async (work, member) => {
     if (!hasRegressionGate(work))
         return undefined;
@@ -1675,7 +1460,6 @@ const readGateSignals = (work, member) => callKeepingCachedView(work, async () =
     const isIncomplete = [reading.signals.clientPort, reading.signals.host].some((answer) => answer?.ok === false);
     return isIncomplete && !work.signal.aborted ? work.driver.health.read(member) : reading;
 });
-/** Sets the baseline for a member's turn. One that an earlier run has left takes precedence. */
 const recordBaseline = async (work, member, view, host) => {
     const sample = { ...host, member, view };
     const earlier = work.savedBaselines.get(member);
@@ -1687,7 +1471,6 @@ const recordBaseline = async (work, member, view, host) => {
     if (isIrreversible && work.hasLoadedBaselines)
         await persistBaseline(work, watch);
 };
-/** Rolls back an unconfirmed member that has a new error of its own, and throws RollFailure. */
 const revertIfRegressed = async (work, pending) => {
     const { healthWatch: watch, driver, policy } = work;
     if (!watch)
@@ -1711,7 +1494,6 @@ const revertIfRegressed = async (work, pending) => {
         ...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
     });
 };
-/** Ends a member's turn with RollFailure if there is a new error. `sick` were unhealthy before the turn. */
 const requireNoRegression = async (work, sick) => {
     const { healthWatch: watch } = work;
     if (!watch)
@@ -1720,7 +1502,6 @@ const requireNoRegression = async (work, sick) => {
     const isRelevant = sick.length > 0 ? concernsMember(watch.member) : () => true;
     await requireBaseline(work, watch, dueBeforeHook(work, isRelevant));
 };
-/** Throws RollFailure if `after-member` has not reopened a client port that closed in the member's turn. */
 const requireReopenedPort = async (work, member) => {
     const watch = work.deferredWatches.get(member);
     if (!watch)
@@ -1736,11 +1517,6 @@ const requireBaseline = async (work, watch, isRelevant) => {
     const state = 'it is running, and no other member is restarted until this is fixed';
     throw rollFailure(work, { ...regressionFacts(work, watch, regressions), state });
 };
-/**
- * Throws RollFailure if a member that an earlier run restarted is still less healthy than before. `next` is
- * exempt until the end of its own turn, which may be the fix. `after-member` is about to run for
- * the members in `unfinished`.
- */
 const requireNoEarlierRegression = async (work, { next, unfinished = [] }) => {
     if (!hasRegressionGate(work))
         return;
@@ -1754,7 +1530,7 @@ const requireNoEarlierRegression = async (work, { next, unfinished = [] }) => {
         const isRelevant = unfinished.includes(member) ? dueBeforeHook(work, isOwn) : isOwn;
         const regressions = await waitForBaseline(work, watch, isRelevant);
         if (regressions.length > 0) {
-            const what = 'it still has a problem that began when an earlier run restarted it';
+            const what = `${member} still has a problem that began when an earlier run restarted it`;
             throw rollFailure(work, { ...regressionFacts(work, watch, regressions), what });
         }
         await acceptOrDefer(work, watch);
@@ -1776,9 +1552,7 @@ const loadSavedBaselines = async (work) => {
 };
 const concernsMember = (member) => ({ members }) => members.includes(member);
 const isClosedPort = ({ kind }) => kind === 'client-port';
-/** Excludes a closed client port if `after-member` is set, because that hook may reopen it. */
 const dueBeforeHook = ({ policy }, isRelevant) => policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant;
-/** Returns the relevant regressions that remain at the deadline, or after a cancel. */
 const waitForBaseline = async (work, watch, isRelevant, until = work.driver.now() + work.policy.timeoutMs) => {
     const { driver, signal } = work;
     enterPhase(work, watch.member, 'compare health');
@@ -1800,7 +1574,6 @@ const waitForBaseline = async (work, watch, isRelevant, until = work.driver.now(
             return regressions;
     }
 };
-/** An earlier problem is not over just because its signal can no longer be read. */
 const remainingRegressions = (earlier, { regressions, unchecked }, isRelevant) => regressions.some(isRelevant)
     ? regressions.filter(isRelevant)
     : earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind));
@@ -1884,7 +1657,6 @@ const dropBaseline = async (work, member) => {
 
 
 
-/** Records the turn on the host, and runs `before-member`. Throws RollFailure. */
 const beginTurn = async (work, member) => {
     if (work.signal.aborted)
         throw cancelledBefore(work, `${member} was touched`);
@@ -1899,7 +1671,6 @@ const beginTurn = async (work, member) => {
         throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause });
     }
 };
-/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
 const finishTurn = async (work, member) => {
     enterPhase(work, member, 'after-member');
     await recordSoakPassed(work, member);
@@ -1908,7 +1679,6 @@ const finishTurn = async (work, member) => {
     await requireReopenedPort(work, member);
     await requireDependents(work, member);
 };
-/** A hook may change anything, so running one discards the cached observation. */
 const callHook = async (work, when, member) => {
     const { cachedView } = work;
     work.cachedView = undefined;
@@ -1928,16 +1698,11 @@ const runAfterHook = async (work, member) => {
         throw rollFailure(work, { what, member, ...causeFacts(cause), cause });
     }
 };
-/** The facts of a failure because units that depend on etcd are down. */
 const DEPENDENTS_DOWN = {
     what: 'units that were stopped with etcd are still down',
     ...(0,src_failure/* retryAfter */.P9)(`read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it`),
     kinds: ['dependent-unit-down'],
 };
-/**
- * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
- * the next host.
- */
 const requireDependents = async (work, member) => {
     if (!work.driver.dependentsDown)
         return;
@@ -1947,10 +1712,6 @@ const requireDependents = async (work, member) => {
         return;
     throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
 };
-/**
- * Returns the voters whose turn an earlier run left unfinished, and that have no turn in this task. A member
- * that has one repeats its whole turn instead, because the change may be what its `after-member` needs.
- */
 const earlierTurnsToFinish = (work) => {
     const done = doneMembers(work);
     return work.task.members.flatMap(({ name, votes }) => {
@@ -1960,10 +1721,6 @@ const earlierTurnsToFinish = (work) => {
             : [];
     });
 };
-/**
- * Completes the soak and `after-member` of turns that an earlier run began. `afterEach` takes the steps that
- * only some operations have. Throws RollFailure.
- */
 const finishEarlierTurns = async (work, members, afterEach) => {
     for (const member of members)
         await requireHealthyBeforeHook(work, member);
@@ -1987,7 +1744,7 @@ const requireHealthyBeforeHook = async (work, member) => {
     if (cancelled)
         throw cancelledBefore(work, `the turn of ${member} was finished`);
     throw rollFailure(work, {
-        what: 'it is not healthy, so the turn that an earlier run began cannot be finished',
+        what: `${member} is not healthy, so the turn that an earlier run began cannot be finished`,
         member,
         why: await whyUnhealthy(work, member, verdict.reason, view),
         shown: true,
@@ -2001,11 +1758,6 @@ var raft_members = __webpack_require__(94772);
 
 
 
-/**
- * Runs `act`, then throws RollFailure if the member restarted with an outdated member list in its raft, a bug
- * of etcd 3.6. If `act` fails and the member has that bug, the failure names the bug too, because another
- * member may be the one that looks unhealthy.
- */
 const withMembershipCheck = async (work, member, act) => {
     try {
         await act();
@@ -2028,10 +1780,6 @@ const withMembershipCheck = async (work, member, act) => {
         ...raft_members/* OLD_MEMBERS_STEP */.RK,
     });
 };
-/**
- * Describes how a member's raft differs from the member list. Undefined if it matches or is unknown, if the
- * task restarts nothing, or if the member's version lacks the bug.
- */
 const describeOldMembership = async (work, member) => {
     const { driver, task } = work;
     if (!restartsMembers(task))
@@ -2067,13 +1815,6 @@ const describeOldMembership = async (work, member) => {
 
 
 const turns_ATTEMPTS = 3;
-/**
- * Moves the leadership away from a member that leads, unless it is the only voter, and returns the latest
- * view. Before the stop, this keeps clients connected and shows a failed transfer while nothing is down.
- * Throws RollFailure without touching the member. Any transfer, also a stopping leader's own, can drop a
- * write that a follower was forwarding (about one in ten under load), and the client only notices by its
- * timeout. So the leader is changed last, and the leadership moves only once.
- */
 const transferLeadership = async (work, member, seen) => {
     const { driver, policy, task } = work;
     const voters = voterNames(task);
@@ -2115,21 +1856,11 @@ const transferLeadership = async (work, member, seen) => {
     });
 };
 const hasOldMembership = ({ task }, member) => task.members.some((candidate) => candidate.name === member && candidate.isOld === true);
-/**
- * Moves the leadership away from a leader whose raft has an outdated member list. Call this before any health
- * check, because new members are unhealthy under such a leader. Throws RollFailure.
- */
 const moveLeadershipIfOutdated = async (work, view) => {
     const leader = findLeader(view)?.name;
     if (leader !== undefined && hasOldMembership(work, leader))
         await transferLeadership(work, leader, view);
 };
-/**
- * Returns the serving voters that could take over the leadership from `member`, best first: finished members,
- * then waiting ones, then leaving ones, each group by highest applied index. Except during an upgrade, those
- * on the oldest version come first in their group, because a newer version is still on trial between stages.
- * Voters whose raft has an outdated member list are left out.
- */
 const rankSuccessors = (work, member, view) => {
     const done = doneMembers(work);
     const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name);
@@ -2147,10 +1878,6 @@ const rankSuccessors = (work, member, view) => {
         (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
         .map(({ heir }) => heir);
 };
-/**
- * Checks that the members that see a leader, at least two, all see the same new one. The refusal is final if
- * all still name `member`, so that the transfer is retried at once.
- */
 const judgeNewLeader = ({ members }, member) => {
     const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []));
     const leaders = new Set(answered.map(({ leader }) => leader));
@@ -2163,10 +1890,6 @@ const judgeNewLeader = ({ members }, member) => {
     };
     return leaders.size === 1 && answered.length >= 2 && !waiting.final ? PASSED : waiting;
 };
-/**
- * Throws RollFailure if stopping one member would stop writes, as with one or two voters. Passes if downtime
- * is allowed, or if there was no quorum to lose.
- */
 const refuseDowntime = (work) => {
     const voters = voterNames(work.task).length;
     if (voters > 2 || work.policy.allowDowntime || work.task.clusterId === '')
@@ -2176,10 +1899,6 @@ const refuseDowntime = (work) => {
         next: 'set allow-downtime to accept that, or add members',
     });
 };
-/**
- * Throws RollFailure between two members if the run was cancelled or `max-write-gap` was exceeded. Does
- * nothing once all members are done.
- */
 const stopIfCancelledOrWritesStalled = (work) => {
     const { driver, policy, signal } = work;
     if (remainingMembers(work).length === 0)
@@ -2195,10 +1914,6 @@ const stopIfCancelledOrWritesStalled = (work) => {
         nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
     });
 };
-/**
- * Calls `act` for each remaining member, one at a time, and chooses each member after a fresh observation.
- * Throws RollFailure at the first failure and leaves the remaining members untouched.
- */
 const oneByOne = async (work, act) => {
     for (;;) {
         stopIfCancelledOrWritesStalled(work);
@@ -2222,11 +1937,6 @@ const oneByOne = async (work, act) => {
         work.startingMember = undefined;
     }
 };
-/**
- * Chooses the next member to change, waiting while an unhealthy one blocks it. If all are healthy, a member
- * whose turn an earlier run began goes first. Returns undefined when all are done. Throws RollFailure after
- * the health timeout or a cancel.
- */
 const chooseNext = async (work) => {
     const { driver, policy, task, rules } = work;
     if (remainingMembers(work).length === 0)
@@ -2257,17 +1967,11 @@ const chooseNext = async (work) => {
         whySick: describeUnhealthy(sick),
     };
 };
-/**
- * Runs one member's turn: `before-member`, a health check, a move of the leadership away from it, `act`,
- * checks of the cluster and of its raft's member list, `after-member`, a check of the dependent units. Throws
- * RollFailure.
- */
 const changeMemberWithChecks = async (work, turn, act) => {
     await beginTurn(work, turn.member);
     await actBetweenGates(work, turn, act);
     await finishTurn(work, turn.member);
 };
-/** Runs the part of a turn between its hooks. Throws RollFailure. */
 const actBetweenGates = async (work, turn, act) => {
     const { member } = turn;
     const host = await sampleHostBeforeRestart(work, member);
@@ -2284,10 +1988,6 @@ const actBetweenGates = async (work, turn, act) => {
         await requireNoRegression(work, turn.sick);
     });
 };
-/**
- * Throws RollFailure if a unit that an earlier run has stopped on another host still does not start.
- * Otherwise each new run would take that unit down on one more host.
- */
 const requireEarlierDependents = async (work, member) => {
     if (!work.driver.dependentsLeftDown)
         return;
@@ -2313,10 +2013,6 @@ const gateBefore = async (work, { member, sick }) => {
         ...refusalFacts(verdict),
     });
 };
-/**
- * Waits until the cluster is healthy after a member's change, apart from the others in `sick`. Otherwise
- * throws RollFailure, and reverts nothing.
- */
 const gateAfter = async (work, { member, sick }) => {
     const { driver, policy } = work;
     enterPhase(work, member, 'gate after');
@@ -2348,9 +2044,6 @@ const gateAfter = async (work, { member, sick }) => {
 
 
 const ROLL_RULES = { judgeMember: judgeMember, judgeCluster: judgeCluster, nextMember: nextMember };
-/**
- * Wraps a procedure as an `Engine`: creates the state, makes the first observation, and ends the last phase.
- */
 const defineEngine = (procedure) => async (task, policy, driver, signal, rules = ROLL_RULES, listener = {}) => {
     const work = createState(task, policy, driver, signal, rules, listener);
     try {
@@ -2364,12 +2057,6 @@ const defineEngine = (procedure) => async (task, policy, driver, signal, rules =
         throw error;
     }
 };
-/**
- * Records the member IDs, which later observations must match, and transfers leadership away from a member
- * with an outdated member list. Waits for the member list only if the plan saw a quorum, and continues if no
- * member returns it. Throws RollFailure if no observation succeeds, if leadership cannot be transferred, or
- * if the run is cancelled.
- */
 const identifyMembers = async (work) => {
     const { driver, policy, task, ids } = work;
     enterPhase(work, '', 'look');
@@ -2391,10 +2078,6 @@ const identifyMembers = async (work) => {
     if (!verdict.ok && !view)
         throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason });
 };
-/**
- * Waits until all members but `except` are healthy and, with `soak`, have stayed so. Otherwise throws
- * RollFailure with the message `what`.
- */
 const waitForCluster = async (work, except, what, soak = true) => {
     const { driver, policy } = work;
     enterPhase(work, '', 'whole cluster');
@@ -2408,11 +2091,6 @@ const waitForCluster = async (work, except, what, soak = true) => {
     throw rollFailure(work, { what, ...refusalFacts(verdict) });
 };
 const HASH_ATTEMPTS = 4;
-/**
- * Compares the HashKV of all members at one revision, with retries. Returns true if they match, and otherwise
- * throws RollFailure. Unless `compare` is `always`, returns false without comparing if a member is unhealthy
- * and the remaining changes may still repair it.
- */
 const requireSameData = async (work, when, compare = 'if all are healthy') => {
     const { driver, policy } = work;
     enterPhase(work, '', 'compare data');
@@ -2451,10 +2129,6 @@ const requireSameData = async (work, when, compare = 'if all are healthy') => {
         ...step,
     });
 };
-/**
- * Like `oneByOne`, but compares the members' data first, or else as soon as all are healthy. Only a repair
- * goes ahead without that, and the listener is told. Throws RollFailure.
- */
 const oneByOneWithSameData = async (work, when, act) => {
     let compared = await requireSameData(work, when);
     await oneByOne(work, async (turn) => {
@@ -2485,16 +2159,13 @@ const oneByOneWithSameData = async (work, when, act) => {
 
 
 
-/**
- * Defragments one member that does not lead, between two health checks, and notes that in its journal. etcd
- * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
- */
+
 const defragmentMember = async (work, { member }, before) => {
     const { driver } = work;
     await driver.requireRoomToDefragment(member).catch((cause) => {
         if (work.signal.aborted)
             throw cancelledBefore(work, `${member} was touched`);
-        throw rollFailure(work, { what: 'it was not defragmented', ...causeFacts(cause), member, cause });
+        throw rollFailure(work, { what: `${member} was not defragmented`, ...causeFacts(cause), member, cause });
     });
     const view = await checkBeforeOutage(work, member, before);
     const dbSize = findMember(view, member)?.status?.dbSize ?? 0;
@@ -2508,8 +2179,8 @@ const defragmentMember = async (work, { member }, before) => {
     const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view);
     if (!verdict.ok) {
         const what = cancelled
-            ? 'the run was cancelled before it was seen to be healthy again'
-            : 'it has not been healthy since it was defragmented';
+            ? `${(0,abort/* describeAbort */.e$)(work.signal)} before it was seen to be healthy again`
+            : `${member} has not been healthy since it was defragmented`;
         throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
     }
     const now = databaseSize(after, member) ?? dbSize;
@@ -2519,10 +2190,6 @@ const defragmentMember = async (work, { member }, before) => {
         .audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(now)}`)
         .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`));
 };
-/**
- * Waits until all members but `except` are healthy, and returns that view. Throws RollFailure if they are not
- * in time, if the member has become the leader again, or if the run is cancelled.
- */
 const checkBeforeOutage = async (work, member, before, except = []) => {
     const { driver, policy, task } = work;
     const rest = judgeAllExcept(work, except);
@@ -2540,10 +2207,6 @@ const checkBeforeOutage = async (work, member, before, except = []) => {
         return view ?? before;
     throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) });
 };
-/**
- * Waits, up to a time limit, until a defragmented member has stayed healthy for the soak time without a
- * restart, and returns the verdict. `busyMs` extends the limit for a defragmentation that may still run.
- */
 const waitUntilHealthyAgain = (work, member, before, busyMs = 0) => {
     const seen = findMember(before, member);
     const process = seen && { pid: seen.mainPid, restarts: seen.restarts };
@@ -2559,7 +2222,7 @@ const explainInterruption = async (work, { member, dbSize, cause, view }) => {
     endPhase(work, waited.verdict.ok);
     return rollFailure(work, {
         what: cancelled
-            ? 'the run was cancelled while it was being defragmented'
+            ? `${(0,abort/* describeAbort */.e$)(work.signal)} while it was being defragmented`
             : 'its defragmentation may not have finished',
         ...(cancelled ? {} : { why: (0,src_failure/* errorClause */.Y7)(cause) }),
         member,
@@ -2573,18 +2236,12 @@ const explainInterruption = async (work, { member, dbSize, cause, view }) => {
                 : 'it is not healthy yet: if it is still defragmenting, it will respond again when that is done',
     });
 };
-/** Returns the size of a member's database in bytes, if it responded. */
 const databaseSize = (view, member) => view && findMember(view, member)?.status?.dbSize;
-/**
- * Returns the view of the cluster without database sizes and NOSPACE alarms, so that a full database does not
- * block its own defragmentation. Other alarms are kept.
- */
 const ignoringFullDatabases = (view) => ({
     ...view,
     alarms: view.alarms?.filter(({ alarm }) => alarm !== 'NOSPACE'),
     members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
 });
-/** The rules of a defragmentation: those of a roll, except that any unhealthy member blocks it. */
 const DEFRAGMENT_RULES = {
     judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
     judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
@@ -2593,10 +2250,6 @@ const DEFRAGMENT_RULES = {
         return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next;
     },
 };
-/**
- * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
- * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
- */
 const defragmentEngine = defineEngine(async (work) => {
     refuseDowntime(work);
     await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) => changeMemberWithChecks(work, turn, defragmentMember));
@@ -2618,16 +2271,10 @@ var refusal = __webpack_require__(4978);
 // EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
 var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/dependents.ts
-/** The units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
 
 
 
 
-/**
- * Starts the units that were stopped with etcd, and deletes the host's list of them. Waits up to `timeoutMs`
- * for those among `units`, and returns their states. Also starts those among `units` that an earlier run
- * could not start. Does nothing if etcd is not active. Throws Failure.
- */
 const resumeDependents = async (site, { units, timeoutMs }) => {
     const label = 'start the units that depend on etcd';
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
@@ -2646,10 +2293,6 @@ const resumeDependents = async (site, { units, timeoutMs }) => {
         return { unit, state };
     });
 };
-/**
- * Deletes the host's list of the units that were stopped with the etcd service, so that no later run starts
- * them. Throws Failure.
- */
 const forgetDependents = async (site) => {
     const label = 'forget the units that depended on etcd';
     const args = [`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}`, site.layout.serviceName];
@@ -2659,7 +2302,6 @@ const forgetDependents = async (site) => {
 // EXTERNAL MODULE: ./src/plan/warnings/dependents.ts
 var dependents = __webpack_require__(13817);
 ;// CONCATENATED MODULE: ./src/apply/dependents.ts
-/** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
 
 
 
@@ -2667,23 +2309,14 @@ var dependents = __webpack_require__(13817);
 
 
 
-/**
- * Returns the hosts on which systemd units depend on etcd, each with those units. They include those that an
- * earlier run has stopped and not started again.
- */
 const hostsWithDependentUnits = ({ observed, hosts }) => hosts.flatMap(({ member, site }) => {
     const service = observed.hosts.find((host) => host.member === member.name)?.service;
     const units = [...new Set([...(service?.dependents ?? []), ...(service?.notedDependents ?? [])])];
     const leftDown = service?.downDependents ?? [];
     return units.length + leftDown.length > 0 ? { site, units, leftDown } : [];
 });
-/** Returns the advice for units that a second run could not start either. */
 const adviceOnUnitsLeftDown = (serviceName) => `read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it; if they may stay down, run there as root: ${(0,advised_command/* shell */.vf) `rm ${cluster_places/* STATE_DIR */.e$}/${serviceName}/dependents-down`}`;
 const isRunningState = (state) => state === 'active' || state === 'reloading';
-/**
- * Starts the systemd units that depend on etcd on one host, and waits for them. Returns a clause for each
- * that does not run. Throws Failure.
- */
 const startDependentUnits = async ({ desired, say }, { site, units }) => {
     const states = await resumeDependents(site, { units, timeoutMs: desired.health.timeoutMs });
     const running = states.filter(({ state }) => isRunningState(state)).map(({ unit }) => unit);
@@ -2691,11 +2324,6 @@ const startDependentUnits = async ({ desired, say }, { site, units }) => {
         say(`${site.member}: running again: ${(0,dependents/* listUnits */.EN)(running)}`);
     return states.flatMap(({ unit, state }) => isRunningState(state) ? [] : `${(0,dependents/* listUnits */.EN)([unit])} is ${state}`);
 };
-/**
- * Wraps an engine so that it starts the systemd units that depend on a member's etcd, and waits for them,
- * before it stops the next member. That goes for the units that an earlier run has left down too. Their own
- * member may have its turn, because that may be the change that they need.
- */
 const waitingForDependentUnits = (context, engine) => (task, policy, driver, ...rest) => {
     const hosts = hostsWithDependentUnits(context);
     const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
@@ -2726,11 +2354,6 @@ const waitingForDependentUnits = (context, engine) => (task, policy, driver, ...
     const checks = { dependentsDown, ...(waiting.size > 0 && { dependentsLeftDown }) };
     return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest);
 };
-/**
- * Starts the systemd units that depend on etcd on hosts whose member these stages have started. Throws
- * Failure if such a unit does not run. On hosts whose member was stopped for good, keeps later runs from
- * starting those units.
- */
 const resumeDependentsAfterStages = async (stages, context) => {
     const among = (members) => hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member));
     await Promise.all(among((0,dependents/* stoppedForGood */.wd)(stages)).map(({ site }) => forgetDependents(site)));
@@ -2773,7 +2396,6 @@ var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
-/** Turns the stages of a plan into tasks for the engine. */
 
 
 
@@ -2788,13 +2410,11 @@ var risks = __webpack_require__(49689);
 
 
 
-/** Checks whether a member has an unconfirmed change, and its last step toward TLS was that of the peers. */
 const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
 const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
 const versionAfter = ({ desired: { release }, observed, plan }, member) => release.kept || isHeldBack(plan, member.name)
     ? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w)(observed, member), observed.cluster)
     : release.version;
-/** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
 const rollTask = ({ desired, observed, plan }) => {
     const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
     const { cluster } = observed;
@@ -2830,11 +2450,6 @@ const rollTask = ({ desired, observed, plan }) => {
         minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
     };
 };
-/**
- * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
- * only brings back members that are stopped or whose certificates are rejected, the task gets the act
- * `renew`: there may be no quorum to read the member list.
- */
 const leftoversTask = (input) => {
     const task = rollTask(input);
     return {
@@ -2847,10 +2462,6 @@ const leftoversTask = (input) => {
         ...((0,plan/* bringsMembersBack */.U1)(input.plan) ? { act: 'renew' } : {}),
     };
 };
-/**
- * Builds the engine's task for renewing certificates. It requires no version, because a rolling restart may
- * have upgraded the members since `observed` was read.
- */
 const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
     members: members.map((member) => {
         const { name } = member;
@@ -2874,7 +2485,6 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
     full: (0,risks/* fullDatabases */.MA)(observed),
     minorUpgrade: false,
 });
-/** Builds the engine's task for a defragmentation: all members, with `roll` on those in `items`. */
 const defragmentTask = ({ desired: { members }, observed }, items) => ({
     members: members.map((member) => ({
         name: member.name,
@@ -2888,10 +2498,6 @@ const defragmentTask = ({ desired: { members }, observed }, items) => ({
     full: (0,risks/* fullDatabases */.MA)(observed),
     minorUpgrade: false,
 });
-/**
- * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
- * that this is done to, and `staying` are all others.
- */
 const memberTask = ({ desired, observed }, act, { staying, moving }) => {
     const { version } = desired.release;
     // Half-way through a change of release, new members get the oldest, and the others keep what they run.
@@ -2921,14 +2527,12 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
         minorUpgrade: false,
     };
 };
-/** The plan has judged the restarts of an upgraded member up to now, and the engine watches for more. */
 const upgradedProcessField = (observed, name, { upgrade }) => {
     const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w)(observed, { name }).service;
     return upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
         ? { processAtPlan: { pid, restarts } }
         : {};
 };
-/** A member whose raft uses an outdated member list must not lead. */
 const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
 const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
 const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconfirmed }) => member === name && unconfirmed === true);
@@ -2942,14 +2546,9 @@ const hasUnconfirmedChangeOn = ({ hosts }, name) => hosts.some(({ member, unconf
 
 
 
-/** Returns the members that have left the cluster in a turn that is unfinished. */
 const removedMembers = ({ observed }) => (0,unfinished_turns/* recordedTurns */.d)(observed).flatMap(({ member: name, act, removal }) => act === 'remove' && removal
     ? (0,moved_members/* memberOfRow */.I6)({ id: removal.id, name, peerUrls: [], clientUrls: [removal.endpoint], isLearner: false })
     : []);
-/**
- * Completes the soak and `after-member` where an earlier run did not. `afterEach` takes the steps that only
- * some operations have. Throws Failure.
- */
 const finishTurns = (items, context, afterEach) => {
     const { desired, observed } = context;
     // The others may be what a later stage adds or repairs.
@@ -2965,44 +2564,38 @@ const finishTurns = (items, context, afterEach) => {
 var restore = __webpack_require__(30132);
 // EXTERNAL MODULE: ./src/host/roll.ts
 var roll = __webpack_require__(33411);
-;// CONCATENATED MODULE: ./src/host/temporary.ts
-/** Deletes the temporary files and directories that a power loss or a dead run has left. */
-
-
-
-/**
- * Keeps the files and directories that are in use (sh/lib/temporary.sh lists them). The caller must hold the
- * service's lock. Throws Failure.
- */
-const removeTemporary = async (site, snapshotDir, { roots = roll/* ROOTS */.GH, locks = '/run/etcd-deploy' } = {}) => {
-    const { layout } = site;
-    const label = 'delete the temporary files of an earlier run';
-    const args = [(0,roll/* rollStateDir */.OL)(layout, roots), layout.binDir, layout.caDir, snapshotDir, locks];
-    await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['remove-temporary'], args, timeoutMs: 90_000 });
-};
-
+// EXTERNAL MODULE: ./src/host/temporary.ts
+var temporary = __webpack_require__(69097);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
 var planners = __webpack_require__(87452);
-// EXTERNAL MODULE: ./src/time/abort.ts
-var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/apply/context.ts
 var apply_context = __webpack_require__(98655);
 ;// CONCATENATED MODULE: ./src/host/loaded.ts
-/** The record of the files that a running member has loaded (sh/lib/loaded.sh). */
 
 
 
-/**
- * Records the checksums of a running member's unit and of these files. Skips each that may have changed since
- * it was loaded. Throws Failure.
- */
+const recordArguments = ({ layout: { serviceName } }, paths) => [
+    `${cluster_places/* STATE_DIR */.e$}/${serviceName}`,
+    serviceName,
+    cluster_places/* UNIT_DIR */.vC,
+    ...paths,
+];
 const recordLoadedFiles = async (site, paths) => {
-    const { serviceName } = site.layout;
     await (0,refusal/* runScript */.j3)(site, {
         label: 'record the checksums of the loaded files',
         script: scripts.sh['record-loaded'],
-        args: [`${cluster_places/* STATE_DIR */.e$}/${serviceName}`, serviceName, cluster_places/* UNIT_DIR */.vC, ...paths],
+        args: recordArguments(site, paths),
         timeoutMs: 15_000,
+    });
+};
+const finishBootstrap = async (site, paths) => {
+    const marker = (0,cluster_places/* bootstrapMarkerPath */.iI)(site.layout.serviceName);
+    await (0,refusal/* runScript */.j3)(site, {
+        label: `remove ${marker} and record the loaded files`,
+        script: scripts.sh['finish-bootstrap'],
+        args: [marker, ...recordArguments(site, paths)],
+        timeoutMs: 30_000,
+        what: `cannot remove ${marker}`,
     });
 };
 
@@ -3011,12 +2604,10 @@ const recordLoadedFiles = async (site, paths) => {
 
 
 
-/**
- * Records which files the verified and the new members run with, so that later plans can compare contents
- * instead of times. An error does not fail the run: without a record, the times decide.
- */
 const recordWhatMembersLoaded = async (stages, context) => {
-    const running = (0,stage/* membersIn */.Jp)(stages, 'verify', 'join');
+    // The command that removes a bootstrap marker also writes the record.
+    const recorded = (0,stage/* membersIn */.Jp)(context.plan?.stages ?? [], 'confirm');
+    const running = (0,stage/* membersIn */.Jp)(stages, 'verify', 'join').filter((member) => !recorded.includes(member));
     await Promise.all(context.hosts
         .filter(({ site }) => running.includes(site.member))
         .map(({ site }) => recordLoadedFiles(site, filesReadAtStart(site, context)).catch((error) => context.debug((0,src_failure/* errorSentence */.O8)(error)))));
@@ -3043,22 +2634,16 @@ var changes = __webpack_require__(51766);
 var retired_units = __webpack_require__(95747);
 // EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
 var bootstrap_marker = __webpack_require__(88738);
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/observe/health/percentiles.ts
 var percentiles = __webpack_require__(17947);
 ;// CONCATENATED MODULE: ./src/apply/disk.ts
 
 
 
-/**
- * Above this p99, heartbeats are late and cause needless elections (etcd.io, FAQ:
- * wal_fsync_duration_seconds).
- */
+
 const SLOW_MS = 10;
-/**
- * Starts measuring the fsync time of a member's WAL disk. Call the returned function once nothing else writes
- * to the disk: it logs the result and warns if slow. With `max-fsync`, it repeats a slow or failed
- * measurement once, and throws Failure if the second is no better.
- */
 const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
     const { maxFsyncMs } = desired;
     const measure = () => (0,data/* measureSyncTimes */.WR)(site).then((times) => ({ ok: true, value: (0,percentiles/* percentilesOf */.i)(times) }), (error) => ({ ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) }));
@@ -3082,7 +2667,7 @@ const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
             });
         }
         if (measured.ok && measured.value.p99 > SLOW_MS) {
-            warn(`${member.name}: ${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`);
+            warn((0,member_sentence/* ofMember */.mB)(member.name, `${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
         }
         else
             say(`${member.name}: ${clause}`);
@@ -3093,12 +2678,6 @@ const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
 ;// CONCATENATED MODULE: ./src/host/check-key-pair.ts
 
 
-/**
- * Returns whether etcd accepts a key and certificate, or why they could not be tried. Without
- * `privateKeyPem`, tries the installed key. A temporary etcd on 127.0.0.1, run as the service user, and its
- * etcdctl both use the pair. So Go checks name constraints (crypto/x509/verify.go) and the host's clock.
- * Leaves nothing behind. Throws Failure if the session is lost.
- */
 const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, privateKeyPem }, scratch = `${cluster_places/* SCRATCH */.Zc}-${site.layout.serviceName}`) => {
     const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) => Buffer.from(text));
     const { code, stdout, stderr } = await site.run({
@@ -3128,17 +2707,9 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 
 
 
-/**
- * Returns the path of the etcd binary in `release` or, without a release, of the binary that the member's
- * next start runs.
- */
+
 const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_places/* toolPath */.Ou)(layout, 'etcd');
-/** An upload slower than this many bytes a second counts as stalled. */
 const MIN_UPLOAD_RATE = 50_000;
-/**
- * Uploads, checks and unpacks the desired release on a host, unless it is there already, and does not
- * activate it. With `isMissing`, the host is not asked first. Throws Failure.
- */
 const sendRelease = async (context, host, isMissing = false) => {
     const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host];
     const [{ layout }, { release }] = [site, desired];
@@ -3158,16 +2729,13 @@ const sendRelease = async (context, host, isMissing = false) => {
             arch,
             timeoutMs,
             recordsDigest,
+            markerDir: temporary/* MARKER_DIR */.$,
             onBytes,
         }).finally(() => live.clear(member.name));
         say(`${member.name}: etcd ${release.version} sent, ${(0,format/* formatByteProgress */.d9)(size, size)}`);
     }
     return { version: release.version, sha256 };
 };
-/**
- * Sends the release and switches `bin-dir` to it. In another tool's layout, first creates the member's
- * directories. Throws Failure.
- */
 const installRelease = async (context, host) => {
     const { layout } = host.site;
     if (layout.adopted)
@@ -3189,10 +2757,6 @@ const installRelease = async (context, host) => {
 
 
 
-/**
- * Has a temporary etcd on the host try a new key and certificate before they are installed. Throws Failure
- * with the TLS error if etcd rejects them, and only logs if they could not be tried.
- */
 const requireEtcdAcceptsNewPair = async (context, host, pair, setup) => {
     const { say } = context;
     const { member, site } = host;
@@ -3216,11 +2780,6 @@ const adviceOnNewPair = (why) => {
     return "use a CA whose certificates Go's TLS library accepts";
 };
 const CLOCK_ADVICE = 'synchronise the clocks of that host and this machine (NTP)';
-/**
- * Has a temporary etcd on the host try the key and certificate that a member keeps, with the release and CA
- * file that its restart brings. The key stays on the host. Throws Failure if they work now and would not work
- * after the restart.
- */
 const requireEtcdAcceptsKeptPair = async (context, host, { release, caChanges }) => {
     const { desired, observed, plan, materials, say } = context;
     const { member, site } = host;
@@ -3253,10 +2812,6 @@ const requireEtcdAcceptsKeptPair = async (context, host, { release, caChanges })
     say(`${member.name}: could not check whether ${etcd} accepts the member's current certificate: ${after.why}`);
 };
 const KEPT_ADVICE = 'if the problem is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key';
-/**
- * Tries a certificate in a temporary etcd on the host, as server and as client, with the given key or else
- * the member's own. Only a TLS error counts as a rejection.
- */
 const tryPair = async (site, pair, { release, caPem }) => {
     const start = performance.now();
     const judged = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair });
@@ -3290,12 +2845,7 @@ var settings_settings = __webpack_require__(42445);
  */
 
 
-/** Checks whether a boolean setting has a value other than Go's words for false (strconv.ParseBool). */
 const isSetAndNotFalse = (value) => value !== undefined && !/^(?:0|f|false)$/i.test(value);
-/**
- * Checks whether the inputs or any host's unit turn on etcd's check for corruption at the next start, by flag
- * or by feature gate. One unit is enough, because a host without one gets the settings of another.
- */
 const runsInitialCorruptCheck = ({ etcd }, hosts) => {
     const valuesOf = (flag) => [
         ...hosts.map((host) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value),
@@ -3306,16 +2856,10 @@ const runsInitialCorruptCheck = ({ etcd }, hosts) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/start-in-turn.ts
-/** Keeps members that check for corruption at their start from waiting for each other. */
 
 
 
 
-/**
- * Returns a function that starts members which run etcd's initial corruption check one after another. Each
- * waits until the previous one is past its check, for at most `health-timeout`, so that every peer either
- * answers or refuses the connection. Without that check, or after a cancel, all start at once.
- */
 const newStartQueue = ({ desired, observed, signal, }) => {
     const { timeoutMs } = desired.health;
     let afterPrevious = () => Promise.resolve();
@@ -3332,11 +2876,6 @@ const newStartQueue = ({ desired, observed, signal, }) => {
         return started;
     };
 };
-/**
- * Returns the milliseconds that members get to join the cluster after a start. That is `health-timeout`, plus
- * one request timeout for each peer if etcd checks for corruption at its start, because a peer's host may be
- * gone.
- */
 const timeToJoin = ({ desired, observed }) => {
     const peers = runsInitialCorruptCheck(desired, observed.hosts)
         ? Math.max(desired.members.length, observed.offlineData?.[0]?.members.length ?? 0) - 1
@@ -3356,10 +2895,6 @@ const timeToJoin = ({ desired, observed }) => {
 
 
 
-/**
- * Runs a correction on a host, and throws Failure if the member accepted peer connections before but no
- * longer does. etcd reads its key at each handshake, so a wrong mode or owner breaks new connections.
- */
 const correctAndCheckServing = async ({ member, site }, correct) => {
     const served = () => (0,tls/* servedSerial */.C)(site, (0,cluster_addresses/* peerAddressOf */.uN)(member), (0,cluster_member/* portOf */.HM)(member.peerUrl));
     const before = await served().catch(() => undefined);
@@ -3370,7 +2905,7 @@ const correctAndCheckServing = async ({ member, site }, correct) => {
         if (error instanceof port/* OpenFailure */.B && error.kind !== 'refused')
             return;
         throw new src_failure/* Failure */.HR({
-            what: 'it has accepted no new connections since its file modes and owners were corrected',
+            what: `${member.name} has accepted no new connections since its file modes and owners were corrected`,
             where: member.name,
             why: (0,src_failure/* errorSentence */.O8)(error),
             state: 'it was not restarted, and no host after it was corrected',
@@ -3380,11 +2915,6 @@ const correctAndCheckServing = async ({ member, site }, correct) => {
     });
 };
 const POLL_INTERVAL_MS = 100;
-/**
- * Waits until systemd reports every member as active, which means that it has joined the cluster. Calls
- * `onActive` for each as soon as it is. Throws Failure when a process exits or the time is up, and stops or
- * undoes nothing. A cancel rejects with the signal's reason.
- */
 const waitUntilActive = async (context, onActive) => {
     const { hosts, live, signal } = context;
     const timeoutMs = timeToJoin(context);
@@ -3446,13 +2976,8 @@ const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/*
 
 
 
-/**
- * Enables and starts the members of a new cluster without waiting for readiness, which needs a quorum (etcd
- * server/etcdmain/etcd.go). Throws Failure. The lowest peer URL starts first, the others once it listens.
- * Members that start together lose a second for each peer: each asks its peers, in URL order, whether it was
- * started before, and answers nobody meanwhile (etcd server/etcdserver/cluster_util.go,
- * isMemberBootstrapped).
- */
+
+
 const startNewCluster = async (items, context) => {
     const { desired, say, signal } = context;
     const starting = (0,apply_context/* hostsOfItems */.hP)(context, items);
@@ -3474,10 +2999,8 @@ const startNewCluster = async (items, context) => {
     };
     await (0,apply_context/* onAllHosts */.ko)(starting, 'members that were started are left as they are', work, signal);
 };
-/** Orders hosts as etcd orders the peers that it asks: by the bytes of their URLs. */
 const byPeerUrl = (a, b) => (a.member.peerUrl < b.member.peerUrl ? -1 : 1);
-const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => (0,files/* removeBootstrapMarker */.Vx)(site), context.signal);
-/** Downloads and checks every archive of the plan on the runner, and changes no host. Throws Failure. */
+const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)), context.signal);
 const fetchReleases = async (items, context) => {
     try {
         await Promise.all((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => context.materials.archiveFor(host.machine, item.version)));
@@ -3487,11 +3010,6 @@ const fetchReleases = async (items, context) => {
     }
 };
 const STARTED = 'members were started and are left as they are';
-/**
- * Waits for the members of a new cluster, and makes each unit require the WAL directory as soon as its member
- * is active. An active member has had a quorum (Type=notify, etcd server/etcdmain/etcd.go), so clients may
- * have written to it. A member that was never active can be bootstrapped again. Throws Failure.
- */
 const requireWalOnceActive = async (items, context) => {
     const { say, signal } = context;
     const guarding = [];
@@ -3517,11 +3035,6 @@ const requireWalOnceActive = async (items, context) => {
     });
 };
 const NOTHING_STARTED = 'no member was started by this run';
-/**
- * Does what is planned on all hosts at once: user, directories with a disk check, setting a failed start
- * aside, bootstrap marker, release, unit. Certificates come last, and only if etcd has rejected none. Throws
- * Failure.
- */
 const prepareHosts = async (items, context) => {
     const { hosts, materials, observed, signal } = context;
     const has = ({ member }, act) => items.some((item) => item.member === member.name && item.act === act);
@@ -3571,10 +3084,6 @@ const prepareHosts = async (items, context) => {
     await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, work, signal);
     await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
 };
-/**
- * Issues the certificate of a new member, and has a temporary etcd on its host try it: that of `release`, if
- * one was sent. Throws Failure if etcd rejects it.
- */
 const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtcdAcceptsNewPair(context, host, await context.materials.certificateFor(host.member), {
     release,
     caPem: context.desired.certificates.caPem,
@@ -3582,7 +3091,6 @@ const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtc
     throw (0,apply_context/* withState */.Q2)(error, 'no certificate was sent');
 });
 const withDurationLogged = (what, act) => (context, host) => (0,apply_context/* logDuration */.NQ)({ say: context.debug }, host, `${what}: done`, () => act(context, host));
-/** The work of each preparation on one host, except that of the release, which is done in parts. */
 const PREPARATIONS = {
     'create-user': withDurationLogged('create user', async (_, { site }) => {
         await (0,files/* ensureUser */.yw)(site, site.layout.serviceUser);
@@ -3639,10 +3147,6 @@ var replies = __webpack_require__(43941);
 // EXTERNAL MODULE: ./src/observe/loopback.ts
 var loopback = __webpack_require__(34567);
 ;// CONCATENATED MODULE: ./src/apply/ask-member.ts
-/**
- * The individual queries that make up the engine's observation of a member. Each uses the fastest method that
- * works.
- */
 
 
 
@@ -3655,15 +3159,11 @@ var loopback = __webpack_require__(34567);
 
 
 const NO_SESSION = 'there is no SSH connection to its host';
-/** A timer that does not keep the process alive. */
 const UNREF = { ref: false };
-/** Time limits: for etcdctl's request, for its process, and for any answer during an observation. */
 const COMMAND_MS = 2000;
 const PROCESS_MS = 3000;
 const ANSWER_MS = 3500;
-/** A member that has taken this long to answer is not asked again in the same observation. */
 const ask_member_SLOW_MS = 1500;
-/** The time within which a member that serves usually answers. */
 const QUICK_MS = 500;
 const readServiceState = ({ siteOf }, { name }) => {
     const site = siteOf(name);
@@ -3673,30 +3173,19 @@ const readServiceState = ({ siteOf }, { name }) => {
             value,
         })));
 };
-/** Returns undefined if the metrics are not available. */
 const readMetrics = async (hosts, member) => {
     const ask = metricsClientFor(hosts, member);
     return ask && (0,loopback/* readMetricsPort */.V_)(ask, COMMAND_MS, { withStart: true });
 };
-/** Returns undefined if there is no session to the member's host. */
 const metricsClientFor = ({ siteOf, loopbackOf }, { name }) => {
     const site = siteOf(name);
     return site && (loopbackOf?.(name) ?? (0,loopback/* askLoopback */.Z1)(site));
 };
-/**
- * Checks whether a member serves linearizable reads. A learner never does, and a request to it may hang until
- * its timeout (etcd server/etcdserver/api/v3rpc/interceptor.go). So a status that shows a learner ends the
- * check at once.
- */
 const checkReady = (hosts, member, status) => {
     const isLearner = status.then((reported) => reported.ok && reported.value.isLearner);
     const ready = servesReads(hosts, member, isLearner);
     return Promise.race([ready, isLearner.then((is) => (is ? false : ready))]);
 };
-/**
- * Checks whether a member serves linearizable reads. Asks its metrics port. Without a verdict, asks etcdctl,
- * unless the member is a learner or its port is closed. Without a session, asks from other hosts.
- */
 const servesReads = async (hosts, member, isLearner) => {
     const site = hosts.siteOf(member.name);
     const ask = metricsClientFor(hosts, member);
@@ -3714,13 +3203,7 @@ const servesReads = async (hosts, member, isLearner) => {
     const health = await answerInTime(runEtcdctlFrom(hosts, member, member, api_etcdctl/* endpointHealth */.ck, (result) => (0,replies/* healthAnswer */.FY)(result, member.clientUrl)));
     return health.ok && readSucceeded(health.value);
 };
-/**
- * Checks whether the test read of `etcdctl endpoint health` succeeded. An alarm counts as success: the
- * command checks alarms only after its read (etcdctl/ctlv3/command/ep_command.go), and the engine checks them
- * separately.
- */
 const readSucceeded = ({ healthy, error }) => healthy || error.startsWith('Active Alarm');
-/** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
 const askFromOtherHosts = async (hosts, member, command, read) => {
     const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name));
     let answer = { ok: false, reason: NO_SESSION };
@@ -3732,15 +3215,10 @@ const askFromOtherHosts = async (hosts, member, command, read) => {
     return answer;
 };
 const readStatus = (hosts, member) => gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member));
-/** `quick` is the answer of etcd's HTTP gateway. */
 const gatewayOrEtcdctl = async (quick, byEtcdctl) => {
     const answer = await answerInTime(quick);
     return answer.ok ? answer : byEtcdctl();
 };
-/**
- * Reads a member's status with etcdctl on its host, and elsewhere if that host could not ask.
- * A closed port fails at once, because etcdctl would wait for its whole timeout.
- */
 const statusByEtcdctl = async (hosts, member) => {
     const site = hosts.siteOf(member.name);
     if (!site) {
@@ -3764,7 +3242,6 @@ const statusByEtcdctl = async (hosts, member) => {
     const second = other && (await ask(other));
     return second?.ok ? second : own;
 };
-/** Checks whether a member's client port refuses connections. False if unknown, as for a host name. */
 const nobodyListens = async (site, { address, clientUrl }) => {
     // sshd would resolve a name while everything else on the connection waits.
     if ((0,external_node_net_.isIP)(address) === 0)
@@ -3778,10 +3255,6 @@ const nobodyListens = async (site, { address, clientUrl }) => {
         return error instanceof port/* OpenFailure */.B && error.kind === 'refused';
     }
 };
-/**
- * Reads the member list from the first member that is ready. Asks the next one if that fails or the list has
- * a member without client URLs, and in the end returns the most complete list, if any.
- */
 const readMemberList = async (hosts, readiness) => {
     const asked = new Set();
     const lists = [];
@@ -3802,13 +3275,11 @@ const readMemberList = async (hosts, readiness) => {
             lists.push(listed.value);
     }
 };
-/** Returns undefined if there is no session to the host of `from`. */
 const runEtcdctlFrom = ({ siteOf }, from, to, command, read) => {
     const site = siteOf(from.name);
     const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS });
     return site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then(read);
 };
-/** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
 const answerInTime = async (work) => {
     if (!work)
         return { ok: false, reason: NO_SESSION };
@@ -3836,14 +3307,10 @@ const answerInTime = async (work) => {
 
 
 
+
 const start_POLL_INTERVAL_MS = 200;
 const start_ANSWER_MS = 3000;
 const KEEP_RUNNING = 'the members that were started keep running';
-/**
- * Starts stopped members together, because none is ready without a quorum, and waits until they serve. A
- * member that does not serve is only a warning if the others have a quorum: the next plan repairs it. Throws
- * Failure if there is no quorum in the end. Nothing is stopped again.
- */
 const startStoppedMembers = async (items, context) => {
     const { observed, say, signal } = context;
     // They start with the units that they have, whatever ports the inputs ask for.
@@ -3867,12 +3334,8 @@ const startStoppedMembers = async (items, context) => {
     const { serving, others } = await waitUntilServing(context, starting, refused);
     say(`${(0,apply_context/* namesOfHosts */.Z2)(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`);
     for (const { member } of others)
-        context.warn(`${member.name}: etcd was started and does not serve; the cluster has a quorum without it`);
+        context.warn((0,member_sentence/* ofMember */.mB)(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'));
 };
-/**
- * Waits until the started members serve, and returns which do. `refused` holds the errors of failed start
- * commands. Throws Failure if too many have exited for a quorum, or if none serves in time.
- */
 const waitUntilServing = async (context, starting, refused) => {
     const { desired, observed, live, signal, startedAt } = context;
     // If the cluster has a quorum, what comes next needs every one of these.
@@ -3900,7 +3363,6 @@ const waitUntilServing = async (context, starting, refused) => {
         throw noQuorumFailure(context, last.running);
     return { serving, others: starting.filter((host) => !serving.includes(host)) };
 };
-/** `refused` is the error of the member's start command, if that failed. */
 const readStartState = async (host, refused) => {
     if (refused !== undefined)
         return { host, is: 'ended', why: refused };
@@ -3911,11 +3373,6 @@ const readStartState = async (host, refused) => {
         : { host, is: activeState === 'active' ? 'active' : 'waiting', why: '' };
 };
 const hasEnded = ({ activeState, subState }) => activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart');
-/**
- * Returns the hosts whose member serves a read, which verifies that there is a quorum; not every unit reports
- * readiness. An alarm does not matter. A host with this action's unit and no etcdctl counts without being
- * asked, because that unit is active only with a quorum.
- */
 const servingHosts = async ({ observed, hosts: all }, hosts) => {
     const serve = await Promise.all(hosts.map(async ({ member, site }) => {
         const { binaries, adopted } = (0,state_hosts/* hostOf */.w)(observed, member);
@@ -3967,10 +3424,6 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
 
 
 
-/**
- * Cancels a restore that an earlier run has left uncommitted: puts the old cluster back, and runs
- * `after-member` for all members. Throws Failure, also if a host has committed the restore since the plan.
- */
 const cancelRestore = async (items, context) => {
     const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
         const observed = (0,state_hosts/* hostOf */.w)(context.observed, host.member);
@@ -3997,10 +3450,6 @@ const cancelRestore = async (items, context) => {
         });
     });
 };
-/**
- * Throws Failure if a host has committed the restore since the plan was made. Before it reads the host's
- * record of the restore, it waits for any script that a dead run has left running.
- */
 const mustNotBeCommitted = async ({ unchangedState }, host) => {
     const { record } = await (0,restore/* readRestoreTraces */.Zb)(host.site);
     if (!(0,restore_record/* isRestoreUnfinished */.sz)(record) || record?.phase === 'begun')
@@ -4015,11 +3464,6 @@ const mustNotBeCommitted = async ({ unchangedState }, host) => {
         kinds: ['restore-committed'],
     });
 };
-/**
- * Puts the old data back on `hosts`, and starts the members that were running. Then, on every host,
- * unprotects the snapshots and runs `after-member`, whose failure only warns. Removes the restore's records
- * last. Throws Failure.
- */
 const putOldClusterBack = async (context, hosts) => {
     const { desired, signal, warn } = context;
     const inTurn = newStartQueue(context);
@@ -4038,11 +3482,6 @@ const putOldClusterBack = async (context, hosts) => {
     await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,restore/* putOldDataBack */.ag)(host.site, { ...host.former, wasRunning: false }))), { signal });
 };
 const cancel_restore_POLL_INTERVAL_MS = 200;
-/**
- * Waits, up to a time limit, until each restarted member of the old cluster serves or has exited. A member
- * that does not serve is no failure: it may have been broken before the restore, and the next plan deals with
- * it.
- */
 const letOldMembersServe = async (context, started) => {
     const isSettled = async (host) => {
         const { activeState, subState } = await (0,service/* serviceState */.Lj)(host.site);
@@ -4071,30 +3510,22 @@ var external_node_crypto_ = __webpack_require__(77598);
 
 
 
-/**
- * Extra time on the rollback timer beyond the health timeout and the soak time, for slow connections and
- * observations.
- */
 const SLACK_MS = 60_000;
 const FILES_WORDS = {
     why: (cause) => causeFacts(cause).why,
     notSwapped: 'its new files could not be put in place',
     tooLate: 'its host rolled it back before it could be confirmed',
-    notConfirmed: 'it became healthy but could not be confirmed',
+    notConfirmed: (member) => `${member} became healthy but could not be confirmed`,
     timerActs: (leftMs) => `rolls it back automatically ${leftMs > 0 ? `within ${(0,format/* formatDuration */.a3)(leftMs)}` : 'now'}`,
 };
 const CERTIFICATE_WORDS = {
     why: src_failure/* errorClause */.Y7,
     notSwapped: 'its new certificate could not be put in place',
     tooLate: 'its host rolled back its certificate before the new one could be confirmed',
-    notConfirmed: 'its new certificate is served but could not be confirmed',
+    notConfirmed: () => 'its new certificate is served but could not be confirmed',
     timerActs: () => 'rolls back to the old certificate automatically',
 };
 const swapWords = ({ task }) => (task.act === 'renew' ? CERTIFICATE_WORDS : FILES_WORDS);
-/**
- * Starts the member's revert timer, calls `beforeSwap`, and puts the staged files in place. After a cancel it
- * skips what is left, and the caller must revert. On a failure it reverts the member and throws RollFailure.
- */
 const armAndSwap = async (work, member, view, beforeSwap) => {
     const { driver, policy } = work;
     const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000);
@@ -4119,10 +3550,6 @@ const armAndSwap = async (work, member, view, beforeSwap) => {
     });
     return pending;
 };
-/**
- * Runs one step of a member's change and returns its result. A failed step may still have taken effect, so
- * this then reverts the member and throws RollFailure.
- */
 const stepOrRevert = async (work, pending, { phase, what, call, started = false }) => {
     enterPhase(work, pending.member, phase);
     try {
@@ -4132,10 +3559,6 @@ const stepOrRevert = async (work, pending, { phase, what, call, started = false 
         throw await revertAndExplain(work, pending, { what, why: swapWords(work).why(cause), cause, started });
     }
 };
-/**
- * Makes a member's new files final: stops the revert timer and writes the text `done` to the host's journal.
- * Throws RollFailure if the timer has fired already or the host does not respond.
- */
 const confirmSwap = async (work, pending, confirmation) => {
     const { member, armedUntil } = pending;
     const words = swapWords(work);
@@ -4148,7 +3571,7 @@ const confirmSwap = async (work, pending, confirmation) => {
         throw rollFailure(work, { what: words.tooLate, member, inHand: true, reverted: true, state });
     }
     throw rollFailure(work, {
-        what: words.notConfirmed,
+        what: words.notConfirmed(member),
         member,
         inHand: true,
         why: 'its host did not answer',
@@ -4168,11 +3591,7 @@ const confirmSwap = async (work, pending, confirmation) => {
 
 
 
-/**
- * Chooses the next member to get a new certificate. Members whose certificate the others reject come first:
- * they are down already. Then comes a single unhealthy member, then followers in the order of `hosts`, and
- * the leader last. These are blocked while another voter is unhealthy.
- */
+
 const nextRenewal = (view, task, done, sick) => {
     const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name));
     if (waiting.length === 0)
@@ -4190,13 +3609,7 @@ const nextRenewal = (view, task, done, sick) => {
     const next = waiting.find(({ name }) => name !== leader) ?? waiting[0];
     return { kind: 'next', member: next.name };
 };
-/** etcd reads the certificate at each handshake, so one that is rejected for this long stays rejected. */
 const VERIFY_MS = 10_000;
-/**
- * After the health gate, replaces one member's key and certificate under its host's revert timer, and
- * confirms them once they work on new connections. Starts etcd only if it is not running. On a failure,
- * restores the old pair and throws RollFailure.
- */
 const renewMember = async (work, turn, prove) => {
     const { member } = turn;
     const { driver } = work;
@@ -4204,10 +3617,10 @@ const renewMember = async (work, turn, prove) => {
     const pending = await armAndSwap(work, member, view);
     if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
         const call = () => driver.restart(member);
-        await stepOrRevert(work, pending, { phase: 'restart', what: 'it could not be started', call });
+        await stepOrRevert(work, pending, { phase: 'restart', what: `${member} could not be started`, call });
     }
     if (work.cancelledAt !== undefined) {
-        const what = 'the run was cancelled before it was confirmed';
+        const what = `${(0,abort/* describeAbort */.e$)(work.signal)} before it was confirmed`;
         throw await revertAndExplain(work, pending, { what, started: false });
     }
     await verifyOrRollBack(work, turn, pending, prove);
@@ -4218,11 +3631,6 @@ const renewMember = async (work, turn, prove) => {
     endPhase(work, true);
 };
 const wasCutOff = ({ task }, member) => task.members.some(({ name, cutOff }) => name === member && cutOff === true);
-/**
- * Waits until the cluster is healthy, apart from the members in `sick`, and returns that view, or throws
- * RollFailure. Skips the check if the others reject this member's old certificate: the member is down
- * already.
- */
 const gateBeforeRenewal = async (work, { member, sick }) => {
     enterPhase(work, member, 'gate');
     const until = work.driver.now() + work.policy.timeoutMs;
@@ -4250,13 +3658,8 @@ const verifyOrRollBack = async (work, turn, pending, prove) => {
         started: false,
     });
 };
-/** The errors of sshd and the kernel for connections that fail before any certificate is shown. */
 const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out/i;
 const hadNoHandshake = (error) => (0,src_failure/* errorChain */.eB)(error).some((one) => one instanceof src_failure/* NoAnswer */.W_) || NO_HANDSHAKE.test((0,src_failure/* errorClause */.Y7)(error));
-/**
- * Verifies a member's new certificate on new connections. Retries for a limited time, because connections
- * also fail for other reasons. Returns the last error, or undefined on success.
- */
 const verifyWithRetries = async (work, { member, sick }, pending, prove) => {
     const { driver, policy, task } = work;
     const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
@@ -4276,14 +3679,7 @@ const verifyWithRetries = async (work, { member, sick }, pending, prove) => {
         await driver.sleep(policy.pollMs, work.signal);
     }
 };
-/**
- * A member cannot verify another member's certificate if it is unhealthy or its own certificate is rejected.
- */
 const isUnfitAsPeer = (work, sick, name) => wasCutOff(work, name) || sick.includes(name);
-/**
- * Waits until the renewed member and all others outside `sick` have stayed healthy for the soak time.
- * Otherwise restores the old key and certificate, and throws RollFailure.
- */
 const soakOrRevert = async (work, { member, sick }, pending, before) => {
     const { driver, policy } = work;
     const seen = findMember(before, member);
@@ -4300,14 +3696,13 @@ const soakOrRevert = async (work, { member, sick }, pending, before) => {
         return;
     throw await revertAndExplain(work, pending, {
         what: cancelled
-            ? 'the run was cancelled before it was confirmed'
-            : 'it did not stay healthy with its new certificate',
+            ? `${(0,abort/* describeAbort */.e$)(work.signal)} before it was confirmed`
+            : `${member} did not stay healthy with its new certificate`,
         ...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
         seen: view,
         started: false,
     });
 };
-/** Neither an alarm nor a full database may block the renewal of a certificate. */
 const ignoringAlarmsAndSize = (view) => ({
     ...view,
     alarms: [],
@@ -4318,21 +3713,12 @@ const RENEW_RULES = {
     judgeCluster: (view, want) => judgeCluster(ignoringAlarmsAndSize(view), want),
     nextMember: nextRenewal,
 };
-/**
- * Returns the engine that settles an earlier run's unconfirmed changes, then replaces certificates one member
- * at a time, without restarts. Each is confirmed or reverted after `prove` has tried it on new connections.
- * Rejected certificates come first and need no healthy cluster. Needs `RENEW_RULES`; throws RollFailure.
- */
 const createRenewalEngine = (prove) => defineEngine(async (work) => {
     await settleUnconfirmedMembers(work, 'continue');
     await oneByOne(work, (turn) => renewMember(work, turn, prove));
     await verifyAfterRenewal(work);
     return successResult(work);
 });
-/**
- * If there was no quorum before the renewal, an unhealthy cluster is only logged, because the caller observes
- * the hosts and plans again.
- */
 const verifyAfterRenewal = async (work) => {
     const { driver, policy, task } = work;
     if (work.rolled.length === 0)
@@ -4352,10 +3738,6 @@ const verifyAfterRenewal = async (work) => {
         ...refusalFacts(verdict),
     });
 };
-/**
- * Checks the health of the whole cluster after a renewal. If a rejected certificate was replaced, checks only
- * the renewed members: later stages handle the others.
- */
 const judgeRenewed = (work, view, index) => {
     const { task, rules } = work;
     const repaired = task.members.some(({ name, cutOff }) => cutOff === true && work.rolled.includes(name));
@@ -4381,13 +3763,7 @@ const judgeRenewed = (work, view, index) => {
 
 
 
-/** The pause between attempts, each of which starts several processes on a host. */
 const members_RETRY_MS = 500;
-/**
- * Repeats a request until it succeeds. Throws RollFailure after the health timeout or a cancel. etcd rejects
- * membership changes for transient reasons: a member that started less than five seconds ago, or a learner
- * that has not caught up (server/etcdserver/server.go, AddMember, mayPromote).
- */
 const retryRequest = async (work, member, { phase, what, state, ask }) => {
     const { driver, policy, signal } = work;
     enterPhase(work, member, phase);
@@ -4405,10 +3781,6 @@ const retryRequest = async (work, member, { phase, what, state, ask }) => {
         }
     }
 };
-/**
- * Returns the serving voter through which to change `member` in the member list. Prefers the leader, and
- * chooses `member` itself only if no other voter serves. Throws Error if no voter serves.
- */
 const chooseCoordinator = async (work, member) => {
     const { view } = await observe(work, []);
     const serving = servingVoters(work, view);
@@ -4419,24 +3791,15 @@ const chooseCoordinator = async (work, member) => {
         throw new Error('no voting member is healthy');
     return through.name;
 };
-/** The state that failures report between adding a member and promoting it. */
 const STILL_A_LEARNER = 'it is still a learner without a vote; the next run continues with it';
-/**
- * A new member asks another one for the member list, and exits if that one has not heard of it yet (etcd
- * server/etcdserver/api/membership/cluster.go, ValidateClusterAndAssignIDs).
- */
 const MAX_START_RETRIES = 2;
-/**
- * Starts a learner unless it runs already, and waits until it has caught up with the leader. Starts it again,
- * at most twice, if it exits. Throws RollFailure.
- */
 const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
     const { driver, policy } = work;
     for (let again = 0;; again++) {
         if (!runs || again > 0) {
             await retryRequest(work, member, {
                 phase: 'start',
-                what: 'it could not be started',
+                what: `${member} could not be started`,
                 state: STILL_A_LEARNER,
                 ask: () => driver.found(member),
             });
@@ -4457,7 +3820,7 @@ const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
         const isCopying = waited.verdict.condition === 'caught up';
         const why = await whyUnhealthy(work, member, waited.verdict.reason, waited.view);
         throw rollFailure(work, {
-            what: 'it did not catch up with the others',
+            what: `${member} did not catch up with the others`,
             member,
             why,
             shown: true,
@@ -4466,10 +3829,6 @@ const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
         });
     }
 };
-/**
- * Throws Error unless the learner is healthy and caught up right now. After its promotion, the quorum may
- * need its vote.
- */
 const assertCaughtUp = async (work, member) => {
     const { view, index } = await observe(work, []);
     const verdict = judgeLearner(work, member)(view, index);
@@ -4480,24 +3839,13 @@ const hasExited = ({ verdict }) => !verdict.ok && verdict.final && verdict.condi
 const judgeLearner = (work, member) => (view, index) => acceptsNoLogin(findMember(view, member))
     ? { ok: true }
     : work.rules.judgeMember(asVoter(view, member), { ...memberRequirements(work, member), index });
-/**
- * Checks whether a member serves as a learner, but tells its status only after a login, which no learner
- * accepts (server/etcdserver/api/v3rpc/interceptor.go). etcd itself promotes none that has not caught up.
- */
 const acceptsNoLogin = (member) => member?.reason.includes('not supported for learner') === true;
-/** Returns the view with a learner marked as a ready voter, so that the usual member check can pass. */
 const asVoter = (view, name) => ({
     ...view,
     members: view.members.map((member) => member.name === name && member.status
         ? { ...member, ready: true, status: { ...member.status, isLearner: false } }
         : member),
 });
-/**
- * Returns the engine that adds members one at a time: each joins as a learner, and is promoted once it has
- * caught up. `beforePromotion` runs before each attempt to promote and must succeed, so a killed run cannot
- * skip it. `settle` finishes the host's setup after the promotion, and its failure is only logged. The engine
- * needs `MEMBER_RULES` and throws RollFailure; a new run continues from there.
- */
 const createJoinEngine = (settle, beforePromotion) => defineEngine(async (work) => {
     const { driver } = work;
     await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, async (_, { member }, view) => {
@@ -4513,7 +3861,7 @@ const joinMember = async (work, member, before, beforePromotion) => {
     const { driver } = work;
     const id = await retryRequest(work, member, {
         phase: 'add',
-        what: 'it could not be added to the member list',
+        what: `${member} could not be added to the member list`,
         state: 'the cluster is unchanged',
         ask: async () => driver.addLearner(member, await chooseCoordinator(work, member)),
     });
@@ -4523,7 +3871,7 @@ const joinMember = async (work, member, before, beforePromotion) => {
     await startLearnerAndCatchUp(work, member, { before, runs });
     await retryRequest(work, member, {
         phase: 'promote',
-        what: 'it could not be promoted to a voter',
+        what: `${member} could not be promoted to a voter`,
         state: STILL_A_LEARNER,
         ask: async () => {
             await beforePromotion?.(member);
@@ -4543,17 +3891,12 @@ const soakNewVoter = async (work, member) => {
     if (cancelled)
         throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`);
     throw rollFailure(work, {
-        what: 'it was promoted to a voter but is not healthy',
+        what: `${member} was promoted to a voter but is not healthy`,
         ...refusalFacts(verdict),
         member,
         state: 'it remains a member, and the others are unchanged',
     });
 };
-/**
- * Returns the engine that calls `move` for one member at a time between health checks. A leader first
- * transfers leadership. A cluster with one or two voters needs `allow-downtime`. The engine needs
- * `MEMBER_RULES` and throws RollFailure; a new run continues from there.
- */
 const createMoveEngine = (move) => defineEngine(async (work) => {
     refuseDowntime(work);
     await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, async (_, { member }) => {
@@ -4563,7 +3906,7 @@ const createMoveEngine = (move) => defineEngine(async (work) => {
         }
         catch (cause) {
             throw rollFailure(work, {
-                what: 'it could not be moved',
+                what: `${member} could not be moved`,
                 member,
                 ...causeFacts(cause),
                 inHand: true,
@@ -4575,12 +3918,6 @@ const createMoveEngine = (move) => defineEngine(async (work) => {
     }));
     return successResult(work);
 });
-/**
- * Removes members one at a time. The remaining members must be healthy before and after, and a leader first
- * transfers leadership. A removed member exits by itself (etcd server/etcdserver/server.go, applyConfChange).
- *
- * Needs `MEMBER_RULES`. Throws RollFailure; a new run continues from there.
- */
 const removeEngine = defineEngine(async (work) => {
     await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, removeMember));
     return successResult(work);
@@ -4590,7 +3927,7 @@ const removeMember = async (work, { member, sick }) => {
     const id = task.members.find(({ name }) => name === member)?.leaves ?? '';
     await retryRequest(work, member, {
         phase: 'remove',
-        what: 'it could not be removed from the member list',
+        what: `${member} could not be removed from the member list`,
         state: 'unless the answer was lost, it is still a member',
         ask: async () => {
             // Another member may have gone down since the gate, above all before a retry.
@@ -4603,10 +3940,6 @@ const removeMember = async (work, { member, sick }) => {
     });
     work.rolled.push(member);
 };
-/**
- * Chooses the next member to add, remove or move: unhealthy members first, because their votes are useless,
- * and the leader last. Returns `blocked` while another member is unhealthy and is not leaving.
- */
 const nextChange = (view, { members }, done, sick) => {
     const waiting = members.filter(({ name, roll }) => roll && !done.includes(name)).map(({ name }) => name);
     if (waiting.length === 0)
@@ -4641,18 +3974,20 @@ const MEMBER_RULES = { ...ROLL_RULES, nextMember: nextChange };
 
 
 
-/**
- * Restarts one member with its staged files under its host's revert timer, and confirms the change once the
- * member is healthy. Also writes a new peer URL to the member list. On a failure it reverts the member, if
- * that is still possible, and throws RollFailure.
- */
+
 const rollMember = async (work, turn, view) => {
     const { member } = turn;
     const target = targetVersion(work, member);
     const why = whyCannotGoBack(view, target);
     if (why !== undefined) {
         const next = 'run again, with allow-downgrade set to true: that prepares the data again';
-        throw rollFailure(work, { what: `it would not start on etcd ${target}`, member, why, shown: true, next });
+        throw rollFailure(work, {
+            what: `${member} would not start on etcd ${target}`,
+            member,
+            why,
+            shown: true,
+            next,
+        });
     }
     const moves = work.task.members.find(({ name }) => name === member)?.moves;
     // Changing the member list needs a quorum, which may only return with this restart.
@@ -4664,7 +3999,7 @@ const rollMember = async (work, turn, view) => {
     await checkBeforeRestart(work, turn, pending);
     await stepOrRevert(work, pending, {
         phase: 'restart',
-        what: 'it could not be restarted',
+        what: `${member} could not be restarted`,
         call: () => work.driver.restart(member),
         started: true,
     });
@@ -4674,11 +4009,6 @@ const rollMember = async (work, turn, view) => {
         await readdressAfterRestart(work, member, moves);
     work.rolled.push(member);
 };
-/**
- * Writes the member's new peer URL to the member list before its restart, because one or two voters have no
- * quorum without it. The member's outgoing connections keep it in the cluster meanwhile. A later revert
- * writes the old URL back. On a failure, reverts the member and throws RollFailure.
- */
 const readdressBeforeRestart = async (work, pending, { id, from, to }) => {
     const { member, version } = pending;
     // The old address is only worth restoring if the member served there.
@@ -4690,17 +4020,12 @@ const readdressBeforeRestart = async (work, pending, { id, from, to }) => {
         call: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
     });
 };
-/** Writes the new peer URL to the member list once the member's restart has restored the quorum. */
 const readdressAfterRestart = async (work, member, { id, to }) => retryRequest(work, member, {
     phase: 'move',
     what: 'its new address could not be written to the member list',
     state: `it serves at ${to}, and the next run updates the member list`,
     ask: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
 });
-/**
- * Writes a reverted member's old peer URL back to the member list. Retries for a limited time, because the
- * only voter may still be starting, and then only logs the failure.
- */
 const restoreOldAddress = async (work, member, { id, from, to }) => {
     const { driver, policy } = work;
     const until = driver.now() + (work.cancelledAt === undefined ? policy.timeoutMs : policy.cancelGraceMs);
@@ -4716,14 +4041,9 @@ const restoreOldAddress = async (work, member, { id, from, to }) => {
         }
     }
 };
-/**
- * Waits until the other members are healthy, after a member's new files are in place and before its restart.
- * Reverts the member and throws RollFailure if they are not, if it has become the leader again, if its revert
- * timer leaves too little time, or after a cancel.
- */
 const checkBeforeRestart = async (work, turn, pending) => {
     const { driver, policy, task } = work;
-    const what = 'it was not restarted';
+    const what = `${turn.member} was not restarted`;
     const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS;
     const until = Math.min(driver.now() + policy.timeoutMs, latest);
     const wait = { until, closely: [turn.member] };
@@ -4736,7 +4056,10 @@ const checkBeforeRestart = async (work, turn, pending) => {
     const { verdict, view } = waited;
     const trouble = { what, started: false };
     if (waited.cancelled)
-        throw await revertAndExplain(work, pending, { ...trouble, what: `the run was cancelled and ${what}` });
+        throw await revertAndExplain(work, pending, {
+            ...trouble,
+            what: `${(0,abort/* describeAbort */.e$)(work.signal)} and ${what}`,
+        });
     if (!verdict.ok)
         throw await revertAndExplain(work, pending, {
             ...trouble,
@@ -4762,11 +4085,6 @@ const checkBeforeRestart = async (work, turn, pending) => {
         });
     }
 };
-/**
- * Waits until the restarted member has stayed healthy and confirms it, or else reverts it and throws
- * RollFailure. The last member of a minor upgrade is confirmed as soon as it is healthy, and is not reverted
- * if it fails after that.
- */
 const gateAndConfirm = async (work, turn, pending, want) => {
     const { driver, policy, task } = work;
     const { member } = turn;
@@ -4781,7 +4099,7 @@ const gateAndConfirm = async (work, turn, pending, want) => {
     const common = { closely: [member], onCancel: 'finish', onPass };
     const waited = await waitFor(work, judge, { ...common, until, ...steady });
     if (!waited.verdict.ok)
-        throw await revertAndExplain(work, pending, revertReason(waited, policy.timeoutMs));
+        throw await revertAndExplain(work, pending, revertReason(work, member, waited));
     await requirePeersWithTls(work, turn, pending);
     // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
     if (!isLast && !turn.sick.includes(member))
@@ -4799,7 +4117,7 @@ const gateAndConfirm = async (work, turn, pending, want) => {
     if (!soaked.verdict.ok) {
         const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view);
         throw rollFailure(work, {
-            what: 'it did not stay healthy',
+            what: `${member} did not stay healthy`,
             member,
             inHand: true,
             why,
@@ -4808,11 +4126,6 @@ const gateAndConfirm = async (work, turn, pending, want) => {
         });
     }
 };
-/**
- * Reverts a member and throws RollFailure if its peer port has just got TLS, and the others cannot connect to
- * it. Its own connections to them keep it healthy, so without metrics no health check would notice before the
- * last member has changed too, and the quorum is lost.
- */
 const requirePeersWithTls = async (work, turn, pending) => {
     const { members } = work.task;
     const { moves } = members.find(({ name }) => name === turn.member) ?? {};
@@ -4822,25 +4135,15 @@ const requirePeersWithTls = async (work, turn, pending) => {
     const call = () => requireConnectedPeers(work, turn.member, others, pending.armedUntil - RESERVE_MS);
     await stepOrRevert(work, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true });
 };
-const revertReason = ({ verdict, cancelled, view }, timeoutMs) => {
+const revertReason = ({ policy, signal }, member, waited) => {
+    const { verdict, cancelled, view } = waited;
     if (cancelled)
-        return { what: 'the run was cancelled before it was confirmed', seen: view };
+        return { what: `${(0,abort/* describeAbort */.e$)(signal)} before it was confirmed`, seen: view };
     const why = verdict.ok ? '' : verdict.reason;
-    const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(timeoutMs / 1000)} s (health-timeout)`;
-    return { what: `it did not become healthy after its restart${late}`, why, seen: view };
+    const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
+    return { what: `${member} did not become healthy after its restart${late}`, why, seen: view };
 };
-/**
- * Restarts members one at a time between gates, the leader last, and confirms or reverts each. It never takes
- * down two members, nor one while another is unhealthy.
- *
- * Throws RollFailure with the state of every member; a new run continues from there. After a cancel, the
- * current member is finished or reverted and no other is touched.
- */
 const rollEngine = defineEngine((work) => rollAll(work));
-/**
- * Confirms or rolls back the members that an earlier run left unconfirmed, and returns those that were rolled
- * back. The caller must observe the hosts and plan again afterwards. Throws RollFailure.
- */
 const finishEarlier = defineEngine(async (work) => {
     await settleUnconfirmedMembers(work, 'replan');
     return [...work.revertedLeftovers];
@@ -4858,7 +4161,6 @@ const rollAll = async (work) => {
     await verifyAfterRoll(work);
     return successResult(work);
 };
-/** No member can be rolled back once the last member of a minor upgrade has restarted. */
 const checkBeforeLastMember = async (work, sick) => {
     const [last] = remainingMembers(work);
     work.driver.say(`restarting ${last} completes the upgrade and cannot be undone: checking all members again first`);
@@ -4881,11 +4183,6 @@ var as_member = __webpack_require__(2831);
 
 
 
-/**
- * Stages new keys and certificates that will replace those of another tool's member, with the same paths,
- * owners and modes. Call it after `stageNext`. `rights` are those of the member's etcd. Throws Failure if a
- * file cannot be replaced safely.
- */
 const stagePairsInPlace = async (site, rights, pairs, roots = roll/* ROOTS */.GH) => {
     const state = (0,roll/* rollStateDir */.OL)(site.layout, roots);
     const file = (name, content) => ({
@@ -4926,17 +4223,12 @@ var certificates = __webpack_require__(39175);
 
 
 
-/** Equal requests get the same pair. */
 const issueAdoptedPairs = ({ desired, observed, materials, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
     role,
     keyPath: key.path,
     certificatePath: certificate.path,
     ...(await materials.issue(member, request)),
 })));
-/**
- * Issues the keys and certificates that a renewal gives a member's client port and peer port, in any layout.
- * A second call returns the same ones. Throws Failure.
- */
 const newPairsOf = async (context, { member, site }) => {
     if (site.layout.adopted) {
         return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]));
@@ -4944,10 +4236,6 @@ const newPairsOf = async (context, { member, site }) => {
     const pair = await context.materials.certificateFor(member);
     return { server: pair, peer: pair };
 };
-/**
- * Issues an adopted member's new keys and certificates, and adds them to the files that are staged on its
- * host. Throws Failure.
- */
 const stageAdoptedPairs = async (context, { member, site }) => {
     const rights = (0,as_member/* toolkitOf */.IR)(site)?.process ?? site.discovery?.process;
     if (rights === undefined)
@@ -4988,16 +4276,8 @@ var host_snapshot = __webpack_require__(1472);
 
 
 
-/**
- * The revision of a member without any write. Its snapshots have revision 0 (server/storage/mvcc/kvstore.go,
- * NewStore).
- */
+
 const UNWRITTEN = 1n;
-/**
- * Returns `right` if a snapshot's newest revision lies between its member's before and after saving, else why
- * it is wrong. A lower one is `right` if nothing was written, and `unsure` if the member has compacted that
- * far: its last change may be a deletion (server/storage/mvcc/index.go, Compact).
- */
 const judgeSnapshotRevision = async (revision, { before, after, compacted }) => {
     const [held, minimum] = [BigInt(revision), BigInt(before)];
     if (held > BigInt(after)) {
@@ -5015,14 +4295,8 @@ const judgeSnapshotRevision = async (revision, { before, after, compacted }) => 
 };
 class TestRestoreFailure extends src_failure/* Failure */.HR {
 }
-/** The kind of a failure that shows damage in the member's own database. */
 const DAMAGED = 'snapshot-damaged';
 const DAMAGED_NEXT = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
-/**
- * Restores a snapshot into a temporary etcd on the same host, and compares the hash of its keys with the real
- * member's. Returns the revision compared. Throws Failure if the restore fails, cannot be tried, or has other
- * data.
- */
 const requireTestRestoreMatches = async (snapshot) => {
     const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot;
     const fail = (why, step, kinds) => new TestRestoreFailure({
@@ -5072,10 +4346,6 @@ const requireTestRestoreMatches = async (snapshot) => {
         });
     return at === ask/* NEWEST */.RX ? scratch.revision : revision;
 };
-/**
- * Returns how the data of a test restore differs from its member's as one clause, or undefined if it is the
- * same. If `at` is "0", each was hashed at its newest revision.
- */
 const restoreDifference = (member, scratch, at) => {
     if (at === ask/* NEWEST */.RX && member.revision !== scratch.revision) {
         return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
@@ -5087,10 +4357,6 @@ const restoreDifference = (member, scratch, at) => {
         ? undefined
         : `the restored keys hash to ${scratch.hash}, and those of its member to ${member.hash}, at the same revision`;
 };
-/**
- * Checks that a snapshot holds its member's data: by its revision, and by a test restore if that is requested
- * or the revision leaves doubt. Returns the revision of the test restore, if any. Throws Failure.
- */
 const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
     const { site, access, saved, revision, verify, stepMs } = snapshot;
     const fail = (what, why, step) => new src_failure/* Failure */.HR({ what, where: site.member, why, state: 'no member was touched', ...step });
@@ -5115,16 +4381,9 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
     }
     throw fail('the snapshot does not match the data of its member', age.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_places/* folderOf */.yS)((0,cluster_places/* folderOf */.yS)(saved))} or has replaced etcdctl on that host`));
 };
-/** Reads a member's status with etcdctl on a host. Throws only if the session is lost or cancelled. */
 const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
-/** A disk slower than this many bytes a second counts as stalled. */
 const MIN_SAVE_RATE = 1_000_000;
 const UNTOUCHED = 'no member was touched';
-/**
- * Throws Failure unless the member serves a linearizable read. The read verifies that the member has applied
- * all committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
- * wanted before anything is deleted.
- */
 const mustBeHealthy = async (site, access) => {
     const answer = (0,replies/* healthAnswer */.FY)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHealth */.ck)(access)), access.endpoint);
     if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error)))
@@ -5139,25 +4398,15 @@ const mustBeHealthy = async (site, access) => {
         member: site.member,
     });
 };
-/** The error of `endpoint health` if NOSPACE is the only alarm (etcdctl/ctlv3/command/ep_command.go). */
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/;
-/**
- * Test-restores a snapshot to find records that etcd cannot read: `snapshot status` decodes them only since
- * 3.6 (etcdutl/snapshot/v3_snapshot.go, Status). Returns the revision compared with the member, or why the
- * test failed. The user has not asked for the test, so only damage makes it throw Failure.
- */
 const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, age: 'right' }).then((proven) => ({ proven }), (error) => {
     if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED))
         throw error;
     return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
 });
-/**
- * Saves a snapshot of a healthy member on its host, checks it there, if needed by a test restore, and keeps
- * it with a record. Then deletes those in `deletes`. Throws Failure, after removing the partial file.
- */
 const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, { dir, verify, deletes, compared, record: asked }, now) => {
     await mustBeHealthy(site, access);
-    const saved = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify));
+    const saved = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify), temporary/* MARKER_DIR */.$);
     const valueOrThrow = (what, answer) => {
         if (answer.ok)
             return answer.value;
@@ -5191,7 +4440,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
             proven: proven !== undefined,
             compared: isCompared,
         };
-        const { path, deleted } = await (0,host_snapshot/* keepSnapshot */.ic)(site, { dir, saved, name, deletes, record });
+        const { path, deleted } = await (0,host_snapshot/* keepSnapshot */.ic)(site, { dir, saved, name, deletes, record }, temporary/* MARKER_DIR */.$);
         return {
             member: site.member,
             path,
@@ -5209,7 +4458,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
         };
     }
     catch (error) {
-        const gone = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, saved);
+        const gone = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, saved, temporary/* MARKER_DIR */.$);
         throw gone && error instanceof src_failure/* Failure */.HR ? error.withState('no partial file was left behind') : error;
     }
 };
@@ -5247,25 +4496,14 @@ var current_member = __webpack_require__(68763);
  * version, and cancels it a moment later. No older etcd is started. In between, the cluster serves but
  * accepts no new members.
  */
-/** Time between two observations, in milliseconds. */
 const save_snapshots_POLL_INTERVAL_MS = 250;
-/**
- * The shortest time limit for a wait. etcd updates the cluster version only every 4 s
- * (server/etcdserver/server.go, monitorVersionInterval).
- */
 const MIN_TIMEOUT_MS = 30_000;
-/** Time for cancelling the downgrade after the run was cancelled, out of 6 s in all. */
 const AFTER_CANCEL_MS = 2500;
-/** Returns the minor version before the first member's, as X.Y.0; 3.5.0 if that one is unknown. */
 const minorBefore = (statuses) => {
     const { major, minor } = (0,cluster_version/* parseVersion */.ot)(statuses[0]?.version ?? '') ?? { major: 3, minor: 6 };
     return (0,cluster_version/* formatVersion */.qh)({ major, minor: minor - 1, patch: 0 });
 };
 const raftSnapshotFailure = (facts) => new src_failure/* Failure */.HR({ what: 'not every member has saved a raft snapshot', ...facts });
-/**
- * Runs etcdctl against a member from its own host, or from the other hosts if that etcdctl does not know the
- * command. An upgrade by hand may have left an older etcdctl.
- */
 const runEtcdctlAgainstMember = async ({ site, others }, command) => {
     const ask = async (through) => (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through, command), () => undefined);
     let answer = await ask(site);
@@ -5287,10 +4525,6 @@ const enableBriefly = async (saver, before) => {
         ...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
     });
 };
-/**
- * Waits until the cluster version on every member matches the running release, with no downgrade enabled. The
- * test is that etcd would accept a downgrade to `before`. Throws Failure on timeout.
- */
 const waitForClusterVersion = (context, savers, before) => waitForEachMember(context, savers, {
     what: 'the cluster version has not risen',
     doing: 'waiting for the cluster version to be updated on',
@@ -5299,13 +4533,11 @@ const waitForClusterVersion = (context, savers, before) => waitForEachMember(con
         return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`;
     },
 });
-/** Returns how long and how often to poll for something that etcd does in its own time. */
 const patienceWithEtcd = ({ desired: { health }, signal }) => ({
     timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
     everyMs: save_snapshots_POLL_INTERVAL_MS,
     signal,
 });
-/** Polls the members until each passes the check. Throws Failure on timeout, or the reason of a cancel. */
 const waitForEachMember = async (context, savers, { what, doing, check }) => {
     const { live, signal } = context;
     const pollOptions = patienceWithEtcd(context);
@@ -5329,13 +4561,8 @@ const waitForEachMember = async (context, savers, { what, doing, check }) => {
     }).withFacts(what === undefined ? {} : { what });
 };
 const PROGRESS_KEY = 'raft snapshots';
-/**
- * Cancels the cluster's downgrade, even after the run was cancelled. Tries one member after another, and
- * throws Failure unless a majority shows in time that the downgrade is gone.
- */
 const cancelDowngrade = async ({ desired: { health }, signal }, savers) => {
     let turn = 0;
-    /** Returns why the downgrade may still be enabled, or undefined once it is not. */
     const cancel = async () => {
         const saver = savers[turn++ % savers.length];
         await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeCancel */.wI)(saver.access));
@@ -5362,15 +4589,7 @@ const cancelDowngrade = async ({ desired: { health }, signal }, savers) => {
     });
 };
 const NOTES_AFTER_CANCEL_MS = 1200;
-/**
- * etcd's error if a downgrade is already enabled (api/v3rpc/rpctypes/error.go, ErrGRPCDowngradeInProcess).
- */
 const ALREADY_ENABLED = /downgrade job in progress/;
-/**
- * Makes every member save a raft snapshot without a restart, by enabling a downgrade and cancelling it. Waits
- * until each snapshot is past all entries committed before, and agrees with the member list. Throws Failure.
- * No downgrade stays enabled, unless the Failure says so.
- */
 const saveRaftSnapshots = async (items, context) => {
     const savers = membersToAsk(context, items);
     const began = performance.now();
@@ -5405,10 +4624,6 @@ const saveRaftSnapshots = async (items, context) => {
         void context.audit(host, 'raft snapshot saved');
     context.say(`every member has saved a raft snapshot, in ${(0,format/* formatDuration */.a3)(performance.now() - began)}`);
 };
-/**
- * Returns what is needed to ask each item's member: its current endpoint, its site, and the other members'
- * sites. The sessions of these sites keep working after a cancel.
- */
 const membersToAsk = (context, items) => items.map(({ member: name }) => {
     const { clientUrl } = hostOfMemberNamed(context, name).currentMember;
     return {
@@ -5419,22 +4634,12 @@ const membersToAsk = (context, items) => items.map(({ member: name }) => {
     };
 });
 const hostOfMemberNamed = ({ hosts }, name) => hosts.find(({ member }) => member.name === name);
-/** Returns a member's site with the session that keeps working after a cancel of the run. */
 const cleanupSiteOf = (context, name) => context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site;
-/**
- * Returns the site with the data directory that its member uses now. If a move of data is planned, the site's
- * own directory is still empty. A host without data joins with the site's directory, whichever one its old
- * unit names.
- */
 const withDataInUse = ({ observed }, site) => {
     const current = site.discovery ? undefined : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
     const dataDir = current?.holdsData ? current.dataDir : undefined;
     return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
 };
-/**
- * Removes from the hosts the files which record that this action has enabled a downgrade. After a cancel it
- * waits only briefly, so a file may stay until the next run.
- */
 const removeDowngradeNotes = async ({ signal }, on) => {
     const done = Promise.all(on.map(({ site }) => (0,files/* removeDowngradeNote */.OO)(site)));
     await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(done, NOTES_AFTER_CANCEL_MS) : done);
@@ -5450,10 +4655,6 @@ const requireStatusBeforeSave = async (saver) => {
         member: saver.name,
     });
 };
-/**
- * Returns why a member must still save a raft snapshot, or undefined if its newest one is past the entry
- * `committed` and agrees with the member list.
- */
 const whyNotSaved = async ({ site }, committed) => {
     const file = await (0,host_raft_members/* readRaftSnapshot */.qb)(site);
     const last = (file && (0,wal/* snapshotIndex */.Zz)(file)) ?? 0n;
@@ -5484,11 +4685,6 @@ const whyNotSaved = async ({ site }, committed) => {
 
 
 
-/**
- * Enables the downgrade to the requested minor unless it is enabled, and waits until every member reports
- * that minor as its storage version. Throws Failure, after it has cancelled a downgrade that is not a
- * person's.
- */
 const lowerStorageVersion = async (items, context) => {
     const { desired, observed } = context;
     const members = membersToAsk(context, items);
@@ -5530,7 +4726,6 @@ const lowerStorageVersion = async (items, context) => {
     const took = (0,format/* formatDuration */.a3)(performance.now() - began);
     context.say(`every member has its data in the format of etcd ${minor}, in ${took}`);
 };
-/** Adds to the failure of the restarts that a downgrade is left half-way, if one is, and the way out. */
 const withDowngradeState = (error, { plan, observed }) => {
     const isOurs = (0,cluster_observed/* hasDowngradeNote */.a)(observed.hosts) || (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) === undefined;
     const isUnderWay = (0,downgrade/* goesBackAMinor */.Mp)(plan.upgrade) && (0,stage/* membersIn */.Jp)(plan.stages, 'end-downgrade').length > 0;
@@ -5541,7 +4736,6 @@ const withDowngradeState = (error, { plan, observed }) => {
     const left = `the downgrade is unfinished, and a deploy with version ${newest} undoes it`;
     return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') });
 };
-/** Ends the downgrade after the last restart, and removes its marker files from the hosts. Throws Failure. */
 const finishDowngrade = async (items, context) => {
     const members = membersToAsk(context, items);
     try {
@@ -5552,18 +4746,12 @@ const finishDowngrade = async (items, context) => {
         throw (0,apply_context/* withState */.Q2)(error, `every member runs etcd ${context.desired.release.version}`);
     }
 };
-/** Cancels a downgrade that an earlier run has left enabled, through the members that are up. */
 const cancelLeftDowngrade = async (_, context) => {
     const { statuses = [], members: listed = [] } = context.observed.cluster ?? {};
     const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member));
     if ((await leaveNoneEnabled(context, membersToAsk(context, up), listed.length)) === 'cancelled')
         context.say('the downgrade that an earlier run had left enabled is cancelled');
 };
-/**
- * Cancels an enabled downgrade or, on 3.5, waits for its end. Then removes the hosts' marker files, unless
- * members run different minor versions: the marker files show a later run that the downgrade is only half
- * done. `listed` is the number of all members. Throws Failure.
- */
 const leaveNoneEnabled = async (context, members, listed) => {
     const statuses = (await readStatuses(members)).flatMap((answer) => (answer.ok ? [answer.value] : []));
     const minors = new Set(statuses.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version)));
@@ -5581,11 +4769,6 @@ const leaveNoneEnabled = async (context, members, listed) => {
         await removeDowngradeNotes(context, context.hosts);
     return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown';
 };
-/**
- * Waits until a leader on 3.5 has ended the downgrade, which it considers every 5 s. 3.5 has it neither in
- * its status nor in its etcdctl, so the databases are read. Returns false if all stay too busy for that, or
- * if it cannot end because not all members are up (`isWhole`). Throws Failure if it stays enabled otherwise.
- */
 const awaitEndByLeader = async (context, members, isWhole) => {
     const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberRows */.eb)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
     const pollOptions = { ...patienceWithEtcd(context), everyMs: 500 };
@@ -5609,10 +4792,6 @@ const awaitEndByLeader = async (context, members, isWhole) => {
 
 
 
-/**
- * Replaces what is staged with the files by which a member's next restart moves it from the service and user
- * in `from` to our unit and the layout of `site`. Does not touch the running member. Throws Failure.
- */
 const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOTS */.GH) => {
     const to = site.layout;
     const file = (name, lines) => ({
@@ -5639,10 +4818,6 @@ const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOT
             : [file('renamed', [from.serviceName, (0,cluster_places/* unitPath */._c)(to, roots.unitDir)])]),
     ]);
 };
-/**
- * Returns the exposure that `systemd-analyze security` gives the member's service, such as "9.6 UNSAFE", or
- * "unknown". Never throws.
- */
 const rateSandbox = async (site) => {
     const command = {
         label: `rate the sandbox of ${site.layout.serviceName}`,
@@ -5670,10 +4845,6 @@ var old_unit = __webpack_require__(28903);
 
 
 const new_layout_UNTOUCHED = 'the members run as before';
-/**
- * Creates the user, directories, release and certificates of a new layout on all hosts at once, beside those
- * in use. It touches no data. Throws Failure.
- */
 const prepareNewLayout = async (items, context) => {
     const hosts = context.hosts.filter(({ member }) => items.some((item) => item.member === member.name));
     const makeDirectories = async ({ site }) => {
@@ -5684,7 +4855,6 @@ const prepareNewLayout = async (items, context) => {
     await (0,apply_context/* onAllHosts */.ko)(hosts, new_layout_UNTOUCHED, makeDirectories, context.signal);
     await prepareHosts(items.filter(({ act }) => act === 'install-release' || act === 'place-certificates'), context);
 };
-/** Stages the restart of a member into a new layout, once etcd has accepted its flags. Throws Failure. */
 const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => {
     const [{ layout }, { release }] = [site, desired];
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
@@ -5706,11 +4876,6 @@ var external_node_path_ = __webpack_require__(76760);
 ;// CONCATENATED MODULE: ./src/host/read-ahead.ts
 
 const MAX_SECONDS = 60;
-/**
- * Reads a member's database into the page cache, if it fits into half of the available memory. Returns
- * whether that worked within a minute. Never rejects. etcd turns read-ahead off (go.etcd.io/bbolt
- * bolt_unix.go, MADV_RANDOM), so hashing an uncached database takes a disk read per page, and blocks writes.
- */
 const preloadDatabase = (site) => site
     .run({
     label: 'read the database into memory',
@@ -5736,10 +4901,6 @@ const preloadDatabase = (site) => site
 
 
 const STATUS_TIMEOUT_MS = 3000;
-/**
- * Returns the queries for one member's status and key hash, run on the host of `site`. If that is the
- * member's own host, a large database is preloaded before the hash.
- */
 const memberQueriesAt = ({ name, clientUrl }, site) => ({
     name,
     status: async () => ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
@@ -5750,27 +4911,16 @@ const memberQueriesAt = ({ name, clientUrl }, site) => ({
         return (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)(access, revision)), clientUrl);
     },
 });
-/** Returns the queries for the listed members that are not in `reached`. They run on the host of `site`. */
 const queriesForUnreached = (cluster, reached, site) => cluster.members
     .filter((row) => !reached.some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)))
     .flatMap(({ name, clientUrls: [clientUrl] }) => clientUrl === undefined ? [] : memberQueriesAt({ name, clientUrl }, site));
-/**
- * Moves the members that did not answer in the last observation to the end, because each of them costs a
- * timeout.
- */
 const answeringFirst = (witnesses, cluster) => {
     const answered = ({ name }) => cluster?.statuses?.some(({ member }) => member === name) === true;
     return [...witnesses.filter(answered), ...witnesses.filter((witness) => !answered(witness))];
 };
 const TRIES = 5;
-/** The number of times that hashes must differ. A hash taken during a compaction may differ once. */
 const PROOFS = 2;
 const PAUSE_MS = 500;
-/**
- * Compares the key hash of `source`, the member that gives a snapshot, with that of another member. If they
- * differ, further members are asked until more than half of the cluster's `voters` agree, or none is left.
- * Returns `same`, `differ` or `unknown`, after retries. Changes nothing.
- */
 const compareSnapshotSource = async (source, others, { voters, pauseMs = PAUSE_MS }) => {
     if (others.length === 0)
         return unknownComparison(voters > 1 ? 'no other member can be queried' : 'there is no other member');
@@ -5789,12 +4939,7 @@ const compareSnapshotSource = async (source, others, { voters, pauseMs = PAUSE_M
     }
 };
 const unknownComparison = (reason) => ({ kind: 'unknown', reason });
-/** Errors of a member that is behind or ahead for a moment (server/storage/mvcc/kvstore.go, hashByRev). */
 const [BEHIND, COMPACTED] = [/future revision/, /has been compacted/];
-/**
- * Compares the key hash of `source`, at its newest revision, with those of `others`, one at a time, until the
- * result is clear. `mayPass` is set if an unknown result may be temporary, as during a compaction.
- */
 const compareOnce = async (source, others, voters, pauseMs) => {
     const own = await source.status();
     if (!own.ok)
@@ -5847,10 +4992,6 @@ const compareOnce = async (source, others, voters, pauseMs) => {
         },
     };
 };
-/**
- * Yields the other voters of the source's cluster that answer, each with its status, the leader last. Appends
- * to `reasons` why each of the rest is left out.
- */
 async function* otherVotersLeaderLast(others, source, reasons) {
     const seen = new Set([source.memberId]);
     const leaders = [];
@@ -5889,10 +5030,6 @@ var time_live = __webpack_require__(9159);
 
 
 
-/**
- * Takes and checks a snapshot on the host of each item's member, deletes the older ones that the plan lists,
- * and copies it to the runner if requested. Throws Failure.
- */
 const takePlannedSnapshots = async (items, context) => {
     for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
         const taken = await takeAndLogSnapshot(context, host, item);
@@ -5902,11 +5039,6 @@ const takePlannedSnapshots = async (items, context) => {
             context.keep.snapshot({ ...taken, copy });
     }
 };
-/**
- * Compares the data of a member with the other members' before its snapshot, and returns the result.
- * Throws Failure if they differ, even if that member is in the majority. A backup has already compared the
- * data during its observation, and gets that result instead.
- */
 const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { member: { name }, site: sourceSite }) => {
     if (observed.source)
         return observed.source;
@@ -5987,7 +5119,6 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
     return { ...taken, unchecked: [...taken.unchecked, ...lacking] };
 };
 const snapshot_PROGRESS_KEY = 'snapshot';
-/** Returns the path of the copy on the runner, or undefined if no copy is requested. */
 const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, seal }, { site }, { path, sha256, size }) => {
     if (policy.download === '')
         return undefined;
@@ -6037,16 +5168,7 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 
 
 
-/** A path that the peer port serves in 3.4 to 3.7 (etcd server/etcdserver/api/etcdhttp/peer.go). */
 const PATH = '/version';
-/**
- * Returns a check that throws unless a member serves its new certificate and peer connections work: to
- * itself, and to and from the others. They are opened anew, because open ones keep the old certificate, and
- * from the hosts, because etcd looks for a peer's address in its certificate
- * (client/pkg/transport/listener_tls.go). A peer that is not renewed must only trust the new certificate: its
- * key stays on its host, and no other may act as a peer (`peer-cert-allowed-cn`). If SSH forbids forwarding,
- * the check only logs.
- */
 const newCertificateCheck = (proof) => async (name, { beside, serves }) => {
     const { sites, pairsOf } = proof;
     const member = memberNamed(proof, name);
@@ -6104,7 +5226,6 @@ const memberNamed = ({ desired }, name) => {
         throw new Error(`there is no member ${name}`);
     return member;
 };
-/** Returns a certificate's serial number in lower-case hex, without leading zeros. */
 const serialOf = (pem) => new external_node_crypto_.X509Certificate(pem).serialNumber.toLowerCase().replace(/^0+/, '');
 const expectHttpOk = async (from, at, as, who) => {
     const status = await explainConnectionError((0,tls/* httpsStatus */.Eb)(from, at, as), who);
@@ -6112,22 +5233,13 @@ const expectHttpOk = async (from, at, as, who) => {
         throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`);
 };
 const connectionFailure = (who, why, cause) => new src_failure/* Failure */.HR({ what: `a new connection for ${who} failed`, why, cause });
-/**
- * Turns a failed connection into a Failure that names `who`. Rethrows unchanged if SSH forbids forwarding.
- */
 const explainConnectionError = (made, who) => made.catch((error) => {
     throw error instanceof port/* OpenFailure */.B && error.kind === 'prohibited'
         ? error
         : connectionFailure(who, (0,src_failure/* errorClause */.Y7)(error), error);
 });
 const renewCertificatesBeforeRoll = (items, context) => renewPairs(items, context, []);
-/** Renews the certificates that had to wait for the rolling restart. Throws Failure. */
 const renewCertificatesAfterRoll = (items, context) => renewPairs(items, context, (0,stage/* membersIn */.Jp)(context.plan.stages, 'roll'));
-/**
- * Stages new keys and certificates on the items' hosts, then swaps them in one member at a time between
- * health checks. A temporary etcd first tries each pair, except an adopted member's; if one is rejected, none
- * is swapped. `rolled` names the members that were already restarted.
- */
 const renewPairs = async (items, context, rolled) => {
     const { desired, materials, cleanupSites, say } = context;
     const caOf = caInForce(context, rolled);
@@ -6152,20 +5264,11 @@ const renewPairs = async (items, context, rolled) => {
     });
     await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES);
 };
-/**
- * Returns a function that gives the CA, as PEM, with which the named member checks its peers. An adopted
- * member has its own peer CA. Any other has the CA file seen on its host, or the desired CA if it has no such
- * file or was restarted (`rolled`).
- */
 const caInForce = ({ desired: { certificates }, observed: { hosts }, }, rolled) => (name) => {
     const host = hosts.find(({ member }) => member === name);
     return (host?.adopted?.peerCaPem ||
         ((rolled.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem));
 };
-/**
- * Corrects directories, file modes, owners, the start at boot and, where planned, the unit's text, host by
- * host and without a restart. Throws Failure if a member then stops accepting peer connections.
- */
 const correctHosts = async (items, context) => {
     for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
         const { site, unit } = host;
@@ -6179,7 +5282,6 @@ const correctHosts = async (items, context) => {
         await context.audit(host, `correct host: ${item.reason}`);
     }
 };
-/** Deletes old releases on all hosts at once. A failure is logged and does not fail the run. */
 const pruneOldReleases = async (items, { cleanupSites, say, signal }) => {
     if (signal.aborted)
         return;
@@ -6200,9 +5302,7 @@ const pruneOldReleases = async (items, { cleanupSites, say, signal }) => {
         if (line !== undefined)
             say(line);
 };
-/** Confirms or reverts the unconfirmed changes of an earlier run, with health checks. Throws Failure. */
 const revertLeftovers = async (_, context) => context.keep.putBack(await context.runEngine(leftoversTask(context), finishEarlier));
-/** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
 const rollMembers = async (_, context) => {
     const result = await context
         .runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
@@ -6213,17 +5313,9 @@ const rollMembers = async (_, context) => {
     if (result.rolled.length === 0)
         context.say('no member needed a restart');
 };
-/**
- * Puts the files that the restarts need on all hosts at once, and waits for every host even if one fails.
- * Throws Failure.
- */
 const stageRestarts = async (items, context) => {
     await (0,apply_context/* awaitAllThenThrowFirst */.DP)((0,apply_context/* itemsWithHosts */._n)(context, items).map(({ item, host }) => (0,apply_context/* logDuration */.NQ)(context, host, 'new files staged', () => stageMember(item, context, host))));
 };
-/**
- * Stages a member's new layout, or else its release and files, and has the etcd that will run try the flags.
- * If the layout is ours and stays, etcd also tries a certificate that the change affects. Throws Failure.
- */
 const stageMember = async ({ parts }, context, host) => {
     if (parts.includes('layout'))
         return stageNewLayout(context, host);
@@ -6236,10 +5328,6 @@ const stageMember = async ({ parts }, context, host) => {
         work.push(requireEtcdAcceptsKeptPair(context, host, { release, caChanges }));
     await (0,apply_context/* awaitAllThenThrowFirst */.DP)(work);
 };
-/**
- * Stages the files that a restart swaps in, once etcd has accepted the flags and any new certificate. An
- * adopted member's certificates are staged untried.
- */
 const stageFiles = async (context, host, parts, release) => {
     const { desired, materials } = context;
     const { member, site } = host;
@@ -6263,7 +5351,6 @@ const stageFiles = async (context, host, parts, release) => {
     if (inPlace)
         await stageAdoptedPairs(context, host);
 };
-/** Installs the release to get etcdctl and etcdutl, host by host, without a restart. Throws Failure. */
 const installTools = async (items, context) => {
     for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
         await (0,apply_context/* logDuration */.NQ)(context, host, 'release installed', () => installRelease(context, host));
@@ -6296,14 +5383,7 @@ var state_database = __webpack_require__(20460);
 
 
 
-/** etcd's error if an earlier run has already compacted (api/v3rpc/rpctypes/error.go, ErrCompacted). */
 const ALREADY_COMPACTED = /required revision has been compacted/;
-/**
- * Compacts the history up to the newest observed revision, and waits until every member has finished. etcd
- * answers once the asked member is done, including earlier compactions (server/storage/mvcc/kvstore.go, a
- * FIFO). So each member is asked in turn, each for the next revision, because no revision can be compacted
- * twice. Throws Failure.
- */
 const compactHistory = async (items, context) => {
     const newest = (0,state_database/* newestReportedRevision */.d)(context.observed);
     for (const [index, { host }] of (0,apply_context/* itemsWithHosts */._n)(context, items).entries()) {
@@ -6314,10 +5394,6 @@ const compactHistory = async (items, context) => {
     }
     context.say(`the history before revision ${newest} is gone`);
 };
-/**
- * Compacts to a revision through one member, and waits until that member is done. A revision that is already
- * compacted counts as success. Throws Failure.
- */
 const compactThrough = async (context, host, revision) => {
     const { member, site } = host;
     const { observed } = context;
@@ -6336,15 +5412,9 @@ const compactThrough = async (context, host, revision) => {
     }
     await context.audit(host, `compacted to revision ${revision}`);
 };
-/** Defragments members one at a time, between health checks. Throws Failure. */
 const defragment = async (items, context) => {
     await context.runEngine(defragmentTask(context, items), defragmentEngine, DEFRAGMENT_RULES);
 };
-/**
- * Disarms the alarm NOSPACE, then writes a key to verify that the cluster accepts writes. Throws Failure
- * without disarming if a database is still at its quota, or if another alarm is raised: etcdctl disarms all
- * alarms at once.
- */
 const disarmNoSpaceAlarm = async (items, context) => {
     const { desired, say, signal } = context;
     const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
@@ -6411,12 +5481,6 @@ var host_history = __webpack_require__(59938);
 
 
 
-/**
- * Returns a lower bound for the revision that a former member reached: the last compaction in its old data,
- * or a higher revision that `destroy` or `restore` has recorded; empty if unknown. Needs no etcd binary. A
- * restore adds a margin (`revisionBump`) that exceeds the later revisions, each of which takes a row in the
- * database. Throws Failure.
- */
 const pastRevision = async (session, member) => {
     const { noted, pages } = await (0,host_history/* readOldRevisionSources */.xx)(session, member);
     const meta = (0,database/* readDatabase */.SY)(pages)('meta');
@@ -6430,10 +5494,6 @@ const pastRevision = async (session, member) => {
 
 
 
-/**
- * Runs one step of `destroy` on the hosts of all items at once, and writes the clause that `work` returns to
- * the log and the host's journal. Throws Failure with `state`, or Error if the destroy was not confirmed.
- */
 const runDestroyStepOnHosts = (items, context, state, work) => {
     const clusterId = context.desired.destroy?.confirm;
     if (!clusterId)
@@ -6446,18 +5506,10 @@ const runDestroyStepOnHosts = (items, context, state, work) => {
     };
     return (0,apply_context/* onAllHosts */.ko)(hosts, `${state}, and the same inputs continue from there`, report, context.signal);
 };
-/**
- * Stops and disables all members, after each host has recorded its member's directories, cluster ID and
- * revision for a later restore. Throws Failure.
- */
 const shutDownMembers = (items, context) => runDestroyStepOnHosts(items, context, 'some members may be stopped, this run has not touched any data', async ({ home }, { site }, id) => {
     await (0,destroy/* shutDownMember */.bh)(site, home, id, await pastRevision(site, { ...home, clusterId: id }));
     return `${home.serviceName}.service is stopped and disabled`;
 });
-/**
- * Sets the data of all members aside, or deletes it, and removes this action's unit and drop-ins. Throws
- * Failure.
- */
 const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, context, 'all members were stopped', async (item, { site }, clusterId) => {
     const at = context.startedAt;
     await (0,destroy/* disposeOfData */.d3)(site, { ...item, clusterId, at });
@@ -6469,36 +5521,19 @@ const disposeOfAllData = (items, context) => runDestroyStepOnHosts(items, contex
 // EXTERNAL MODULE: ./src/cluster/keys/keys.ts
 var keys_keys = __webpack_require__(56447);
 ;// CONCATENATED MODULE: ./src/etcd/api/transactions.ts
-/**
- * The input and output of `etcdctl txn`. It is the only command that reads keys from stdin, where they may
- * have any bytes and no other process sees them (etcdctl/ctlv3/command/txn_command.go).
- */
 
 
 
-/**
- * Quotes bytes as a string literal of Go, with `\xNN` for quotes, backslashes and all but printable ASCII.
- */
 const goStringLiteral = (bytes) => `"${bytes.replace(/[^ !#-[\]-~]/g, keys_keys/* escapedByte */.AN)}"`;
-/**
- * Returns the stdin of `etcdctl txn` that runs `requests` if all `conditions` hold, and otherwise nothing.
- */
 const transactionInput = (conditions, requests) => [...conditions, '', ...requests, '', '', ''].join('\n');
-/** By default etcd accepts this many operations in a transaction (server/embed/config.go). */
 const MAX_OPERATIONS = 128;
 const rangeRequestLine = ({ from, to, limit, withValues, isByValue, revision, isLocal, }) => {
     const flags = `--limit=${limit} --rev=${revision} --keys-only=${!withValues} --consistency=${isLocal ? 's' : 'l'}`;
     return `get ${flags}${isByValue ? ' --sort-by=VALUE' : ''} -- ${goStringLiteral(from)} ${goStringLiteral(to)}`;
 };
-/** Returns the stdin of `etcdctl txn` that reads the first `limit` keys of each range. */
 const pageTransaction = (requests) => transactionInput([], requests.map(rangeRequestLine));
 const isTransactionTooLarge = (stderr) => /too many operations|request is too large|larger than max/.test(stderr);
-/**
- * Returns the stdin of `etcdctl txn` that writes all of these keys if each still has its `ifRevision`, and
- * otherwise none.
- */
 const putTransaction = (puts) => transactionInput(puts.map(({ key, ifRevision }) => `mod(${goStringLiteral(key)}) = "${ifRevision}"`), puts.map(({ key, value, lease }) => `put --lease=${lease || '0'} -- ${goStringLiteral(key)} ${goStringLiteral(value)}`));
-/** Returns the stdin of `etcdctl txn` that reads keys, with deletions in the branch that is never taken. */
 const trialTransaction = ({ reads, deletes }) => [
     '',
     ...reads.map((key) => `get -- ${goStringLiteral(key)}`),
@@ -6507,12 +5542,7 @@ const trialTransaction = ({ reads, deletes }) => [
     '',
     '',
 ].join('\n');
-/** The message never quotes the output, which may hold the values of keys. */
 const unreadableAnswerFailure = () => new src_failure/* Failure */.HR({ what: 'cannot read the answer of etcdctl', why: 'it is not the JSON that was expected' });
-/**
- * Parses a JSON reply of etcdctl whose only strings are names and base64, with each integer field as decimal
- * text. Throws Failure if it is not JSON.
- */
 const parseKeysReply = (stdout) => {
     try {
         return (0,replies/* asFields */.qI)(JSON.parse(stdout.replace(/": ?(-?\d{1,20})/g, '":"$1"')));
@@ -6521,11 +5551,7 @@ const parseKeysReply = (stdout) => {
         throw unreadableAnswerFailure();
     }
 };
-/**
- * Decodes a JSON value from base64 into a string with one character for each byte. Empty if it is omitted.
- */
 const asBytes = (value) => Buffer.from((0,replies/* asString */.oJ)(value), 'base64').toString('latin1');
-/** Converts a decimal lease ID in JSON to signed hex. Empty if it is 0 or omitted. */
 const asLease = (value) => (0,replies/* asDecimal */.qQ)(value) === '0' ? '' : BigInt((0,replies/* asDecimal */.qQ)(value)).toString(16);
 const asPage = (answer) => {
     const response = (0,replies/* asFields */.qI)(answer?.['Response']);
@@ -6544,29 +5570,19 @@ const asPage = (answer) => {
         total: (0,replies/* asNumber */.i)(range['count']) ?? 0,
     };
 };
-/**
- * Parses the answer to a `pageTransaction` into one page of keys for each of its `requests`. Throws Failure
- * if it is not JSON, or a page is missing.
- */
 const parsePages = (stdout, requests) => {
     const answers = (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['responses']);
     return Array.from({ length: requests }, (_, index) => asPage(answers[index]));
 };
-/**
- * Parses the answer to `putTransaction`, and returns whether the keys were written. Throws Failure if it is
- * not a reply of etcd.
- */
 const parseWritten = (stdout) => {
     const reply = parseKeysReply(stdout);
     if (reply['header'] === undefined)
         throw unreadableAnswerFailure();
     return reply['succeeded'] === true;
 };
-/** Parses `lease list`, and returns the IDs in signed hex. Throws Failure if it is not JSON. */
 const parseLeases = (stdout) => (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['leases']).map((row) => asLease(row['id'] ?? row['ID']));
 
 ;// CONCATENATED MODULE: ./src/observe/keys.ts
-/** Reads the keys of a snapshot or of a running cluster. Only one page is in memory. */
 
 
 
@@ -6579,10 +5595,6 @@ const parseLeases = (stdout) => (0,replies/* asObjects */.Nt)(parseKeysReply(std
 
 
 
-/**
- * Returns a `KeyStore` that reaches the newest keys of a running cluster through the etcdctl of one host.
- * Reads nothing yet.
- */
 const clusterKeys = (site, access) => {
     // Without its last two words, the command is only the program and the flags for the connection.
     const etcdctl = (0,scratch_member/* dataEtcdctl */.oV)(site, (0,as_member/* commandAt */.N1)(site, (0,api_etcdctl/* endpointStatus */.WR)(access).argv.slice(0, -2)));
@@ -6614,10 +5626,6 @@ const endpointRow = async (store, words, parse) => {
 };
 const statusOf = (store) => endpointRow(store, ['status'], replies/* parseEndpointStatus */.Nf);
 const leasesIn = async (store) => new Set(parseLeases(outputOf(store, await store.etcdctl(['lease', 'list']))));
-/**
- * Reads a page of each range, in as few transactions as etcd accepts. Returns undefined if an answer is too
- * long. Throws Failure.
- */
 const readPages = async (store, ranges, how) => {
     const requests = ranges.map((range) => ({ ...store, ...range, ...how }));
     const result = await store.etcdctl(['txn'], pageTransaction(requests));
@@ -6645,12 +5653,7 @@ const countKeysIn = async (store, ranges) => {
     return totals;
 };
 const countKeys = async (store) => (await countKeysIn(store, [keys_keys/* ALL_KEYS */.nX]))[0];
-/** What scratch-member.sh lets a temporary etcd accept in a transaction. */
 const SCRATCH_OPERATIONS = 4096;
-/**
- * Reads revision, hash, size and other facts of the snapshot that a temporary etcd was started on. Returns
- * them with a `KeyStore` for its keys. Throws Failure.
- */
 const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) => {
     const bucket = (0,database/* readDatabase */.SY)(pages);
     const compacted = bucket('meta')?.get('scheduledCompactRev');
@@ -6694,17 +5697,11 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) =>
 const PAGE_BYTES = 4 * 1024 * 1024;
 const FIRST_PAGE_KEYS = 64;
 const MAX_PAGE_KEYS = 4096;
-/** Returns as many leading ranges as hold at most `limit` keys together, but at least one range. */
 const fittingRanges = (ranges, limit) => {
     let sum = 0;
     const end = ranges.findIndex(({ total }) => (sum += total) > limit);
     return end < 0 ? ranges : ranges.slice(0, Math.max(end, 1));
 };
-/**
- * Yields the keys of ranges in order, page by page. Small ranges share a request, because each request starts
- * etcdctl on a host; ranges of unknown size share a page evenly. etcd limits a page only by its number of
- * keys, so that number is adapted to the sizes of the values. Throws Failure, also if one value is too large.
- */
 async function* keysIn(store, reading) {
     const { ranges, withValues, maxKeys = MAX_PAGE_KEYS } = reading;
     const left = ranges.map((range) => ({ ...range, total: Infinity }));
@@ -6738,9 +5735,6 @@ async function* keysIn(store, reading) {
 const valueTooLargeFailure = ({ name, where }) => new src_failure/* Failure */.HR({ what: `cannot read the keys of ${name}`, where, why: 'a value has 12 MiB or more' });
 
 ;// CONCATENATED MODULE: ./src/apply/stages/keys.ts
-/**
- * Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one.
- */
 
 
 
@@ -6749,11 +5743,8 @@ const valueTooLargeFailure = ({ name, where }) => new src_failure/* Failure */.H
 
 
 
-/** By default etcd accepts 1.5 MiB in a request (server/embed/config.go). */
 const MAX_BYTES = 512 * 1024;
-/** etcdctl sends no more than this, unless it has the flag that raises the limit (client/v3/options.go). */
 const CLIENT_BYTES = 2 * 1024 * 1024;
-/** The key counts twice, because the transaction also compares its revision. */
 const estimatePutBytes = ({ key, value }) => 2 * key.length + value.length + 32;
 async function* readPutBatches(snapshot, surveys) {
     const writes = new Map(surveys.flatMap((survey) => [...survey.writes]));
@@ -6775,10 +5766,6 @@ async function* readPutBatches(snapshot, surveys) {
     }
     yield batch;
 }
-/**
- * Puts keys in one conditional transaction, and returns `written`, or why it wrote nothing: a key has
- * changed, a lease has expired, or the request is too large. Throws Failure for any other error.
- */
 const tryPutTransaction = async ({ etcdctl, where }, puts) => {
     const bytes = puts.reduce((sum, put) => sum + estimatePutBytes(put), 0);
     const flags = bytes > CLIENT_BYTES ? [`--max-request-bytes=${2 * bytes}`] : [];
@@ -6796,10 +5783,6 @@ const tryPutTransaction = async ({ etcdctl, where }, puts) => {
     };
     throw new src_failure/* Failure */.HR({ what: 'cannot write the keys', where, why, ...step });
 };
-/**
- * Writes a batch of keys, and halves a rejected one until the keys that cause it are isolated. Calls `record`
- * with the result of each part. Throws Failure.
- */
 const writeKeyBatch = async (cluster, puts, record) => {
     const outcome = await tryPutTransaction(cluster, puts);
     if (outcome === 'written' || puts.length <= 1)
@@ -6808,10 +5791,6 @@ const writeKeyBatch = async (cluster, puts, record) => {
     await writeKeyBatch(cluster, puts.slice(0, half), record);
     await writeKeyBatch(cluster, puts.slice(half), record);
 };
-/**
- * Writes the planned keys of a snapshot into the cluster, and warns of those that it leaves out because they
- * have changed or lost their lease since the plan. Throws Failure, also if a key is too large.
- */
 const writeKeys = async (items, context) => {
     const { stores, surveys, onWritten } = context;
     const prefixes = new Set(items.map(({ prefix }) => prefix));
@@ -6869,14 +5848,6 @@ var turn_marker = __webpack_require__(66538);
 
 
 const SEE_JOURNAL = `see the journal of that host (${(0,advised_command/* shell */.vf) `journalctl -t etcd-deploy`})`;
-/**
- * Saves the member's current files in `previous/`, readable only by root, and starts the revert timer on its
- * host. Unless the change is confirmed within `seconds`, the host restores the files and restarts the service
- * by itself. A reboot also restores them, before etcd starts.
- *
- * If an earlier change is still unconfirmed, its saved files are kept and the timer starts again. Returns the
- * PID of the main process, or 0 if none runs. Throws Failure; the member is then unchanged.
- */
 const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
     const { layout } = site;
     const state = (0,roll/* rollStateDir */.OL)(layout, roots);
@@ -6901,13 +5872,6 @@ const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
     });
     return Number(stdout.trim()) || 0;
 };
-/**
- * Confirms a change: removes the revert timer, the saved files and the staged files. Then writes `line`,
- * unless it is empty, to the host's journal. The marker file of `turn` is written before the confirmation.
- *
- * Returns `reverted` if the host has already reverted the change. Otherwise returns `confirmed`, even if no
- * timer was set, so the call can be repeated. Throws Failure, also while a revert is in progress.
- */
 const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH, turn) => {
     const args = [...revertArguments(site.layout, roots), line, turn ? (0,turn_marker/* turnMarkerText */.PI)(turn) : ''];
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
@@ -6922,11 +5886,6 @@ const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH, turn) =
     });
     return stdout.trim() === 'reverted' ? 'reverted' : 'confirmed';
 };
-/**
- * Reverts a member's unconfirmed change now; also succeeds if the revert timer already has. Waits until
- * systemd reports on the new process, not until it is ready. A process from before `armRevert` is not
- * restarted. Returns `none` if there was nothing to revert. Throws Failure, also if the change was confirmed.
- */
 const revertNow = async (site, roots = roll/* ROOTS */.GH) => {
     const { layout } = site;
     const state = (0,roll/* rollStateDir */.OL)(layout, roots);
@@ -6959,7 +5918,6 @@ const revertArguments = (layout, roots) => [
     (0,roll/* revertUnit */.vr)(layout.serviceName),
     roots.unitDir,
 ];
-/** The time limit allows for a slow disk and for waiting for the lock of the member's state directory. */
 const stateFolderCommand = (label, script, args) => ({
     label,
     script,
@@ -6973,10 +5931,6 @@ var host_site = __webpack_require__(37451);
 var start_history = __webpack_require__(93419);
 ;// CONCATENATED MODULE: ./src/host/sync-database.ts
 
-/**
- * Syncs the directory of a member's database, so that a defragmentation survives a power failure. Returns why
- * that failed, or undefined. Throws Failure if the session is lost.
- */
 const syncDatabase = async (session, dataDir) => {
     const { code, stderr } = await session.run({
         label: 'sync the directory of the database',
@@ -6992,7 +5946,6 @@ var observe_data = __webpack_require__(61506);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 ;// CONCATENATED MODULE: ./src/host/health-baseline.ts
-/** The marker file that lets a later run compare a member's health with that before its restart. */
 
 
 
@@ -7004,7 +5957,6 @@ const runBaselineScript = (site, action, stdin) => (0,refusal/* runScript */.j3)
     ...(stdin !== undefined && { stdin }),
     timeoutMs: 15_000,
 });
-/** Returns undefined if the host has no marker file. Throws Failure. */
 const loadBaseline = async (site) => {
     const { stdout } = await runBaselineScript(site, 'read');
     const rows = stdout.split('\n').map((line) => line.split('\t'));
@@ -7035,9 +5987,7 @@ var host_signals = __webpack_require__(90605);
 
 
 
-/** Two reads fit into the reserve that the engine keeps before a revert timer fires. */
 const READ_MS = 6000;
-/** Reads only the signals whose rules can report an error for a member that serves. Never rejects. */
 const readHostForGate = async (site) => {
     try {
         const host = await (0,abort/* rejectIfLate */.fF)((0,host_signals/* inspectMemberHost */.Z)(site), READ_MS);
@@ -7053,11 +6003,9 @@ const readHostForGate = async (site) => {
         return { signals: { host: (0,signal/* unexpectedGap */.wu)((0,src_failure/* errorClause */.Y7)(error)) } };
     }
 };
-/** Implements the engine's `HealthHosts` over SSH. `memberOf` returns a member at its current address. */
 const sshHealthHosts = (sites, memberOf) => {
     const siteOf = (name) => sites.find(({ member }) => member === name);
     const probe = (0,health_client_port/* clientPortProbe */.Z)(sites);
-    /** Members whose port is closed to the other hosts, so that there is nothing to compare. */
     const closed = new Set();
     return {
         load: async () => {
@@ -7092,11 +6040,6 @@ var observe_links = __webpack_require__(43405);
 
 
 
-/**
- * Returns the cluster's state within a time limit, asking all members at once. Peers may vouch for an
- * unreachable member. With `closely`, systemd is asked only about those members and any that do not serve.
- * Throws Failure if no host answers.
- */
 const observeOverSsh = async (hosts, closely) => {
     const { members } = hosts;
     const asked = members.map((member) => startAsking(hosts, member));
@@ -7126,10 +6069,6 @@ const observeOverSsh = async (hosts, closely) => {
     const shown = views.map((view) => hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
     return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion };
 };
-/**
- * Returns the view of an unreachable member, marked as serving if its peers are connected to it. At least one
- * peer must report its connections, and all that do must name this member.
- */
 const inferFromPeers = (view, views, listed = []) => {
     const id = listed.find((row) => [row.name, row.id].includes(view.name))?.id;
     const reported = views.flatMap(({ status, peers }) => (status && peers ? [peers] : []));
@@ -7137,11 +6076,6 @@ const inferFromPeers = (view, views, listed = []) => {
         ? { ...view, ...SERVING_STATE, ready: true, vouchedFor: true }
         : view;
 };
-/**
- * Returns the cluster's alarms from the statuses of the ready members. Other members may still report a
- * disarmed alarm, so they count only if no member is ready. Returns undefined (unknown) if no member is ready
- * and none reports an alarm.
- */
 const reportedAlarms = (members) => {
     const reported = members.filter(({ status }) => status !== undefined);
     const ready = reported.filter((member) => member.ready);
@@ -7157,11 +6091,6 @@ const startAsking = (hosts, member) => {
     const status = readStatus(hosts, member);
     return { status, ready: checkReady(hosts, member, status) };
 };
-/**
- * Returns a member's service state, readiness and status. Observes the member a second time if a quick first
- * observation shows a status although the member is starting or not ready. etcd returns its status only once
- * it serves, so the other answers may be outdated.
- */
 const observeMember = async (hosts, member, asked, close) => {
     const began = performance.now();
     const seen = await observeMemberOnce(hosts, member, asked, close);
@@ -7171,27 +6100,13 @@ const observeMember = async (hosts, member, asked, close) => {
         ? observeMemberOnce(hosts, member, startAsking(hosts, member), close)
         : seen;
 };
-/**
- * The state assumed for a member that serves, which saves every host several processes for each restart. The
- * service is active, because a stopping member closes its ports first (server/embed/etcd.go, Close). No
- * change is unconfirmed: those of earlier runs were settled at the start, those of this run are confirmed
- * before the next member's turn, and the locks keep other runs out.
- */
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 };
 const SERVING = { ...SERVING_STATE, unconfirmed: false };
-/**
- * Returns a member's service state. A member that promptly shows that it serves is assumed to be active, with
- * no unconfirmed change. Otherwise systemd is asked.
- */
 const assumeOrReadServiceState = async (hosts, member, { ready, status }) => {
     const serving = Promise.all([ready, status]).then(([isReady, reported]) => isReady && reported.ok);
     const isServing = hosts.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, QUICK_MS) : serving;
     return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member);
 };
-/**
- * Combines a member's service state, readiness, status and metrics. With `close` and a session, systemd is
- * asked even if the member serves.
- */
 const observeMemberOnce = async (hosts, member, asked, close) => {
     const [state, isUp, status, reported] = await Promise.all([
         // Without a session to the host, an observation can only determine whether the member serves.
@@ -7250,7 +6165,6 @@ const observeMemberOnce = async (hosts, member, asked, close) => {
 
 
 const defragmentFailure = (name, why, step) => new src_failure/* Failure */.HR({ what: 'cannot defragment it', where: name, why, ...step });
-/** Throws Failure unless a member's new database file would fit, because etcd exits on a full disk. */
 const requireRoomOn = async (site, { name, clientUrl }) => {
     const status = await readStatusOn(site, { endpoint: clientUrl });
     if (!status.ok)
@@ -7262,10 +6176,6 @@ const requireRoomOn = async (site, { name, clientUrl }) => {
         throw defragmentFailure(name, `${dataDir} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed, because etcd writes the new database beside the old one`, { next: 'free some space there' });
     }
 };
-/**
- * Defragments a member with etcdctl on its host, and waits until etcd is done or `wake` aborts. Returns a
- * warning if the new file could not be synced into place. Throws Failure.
- */
 const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
     const command = (0,api_etcdctl/* defrag */.qX)({ endpoint: clientUrl, commandTimeoutMs: timeoutMs });
     const answer = (0,replies/* toAnswer */.Gl)(await (0,abort/* untilAborted */.Eu)((0,etcdctl/* runEtcdctl */.Rk)(site, command), wake), () => undefined);
@@ -7275,10 +6185,6 @@ const defragmentOn = async (site, { name, clientUrl }, { timeoutMs, wake }) => {
     return (unsynced &&
         `${name}: its new database file could not be synced into place (${unsynced}); run sync on that host, so that a power failure cannot bring the old one back`);
 };
-/**
- * Moves the leadership with `etcdctl move-leader` at the leader's endpoint. An error is ignored if the target
- * leads afterwards. Throws Failure with etcd's reason.
- */
 const moveLeadership = async (site, from, to, requestMs) => {
     const access = { endpoint: from.clientUrl, commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs) };
     const failure = (why) => new src_failure/* Failure */.HR({
@@ -7295,13 +6201,7 @@ const moveLeadership = async (site, from, to, requestMs) => {
     if (!status.ok || status.value.leader !== to.id)
         throw failure(moved.reason);
 };
-/**
- * Returns the operations on the member list, which run etcdctl against one serving member. Each checks the
- * list afterwards, because an answer can be lost, and etcd has several errors for a change that is already
- * made. All throw Failure with etcd's reason.
- */
 const memberListEditor = (through) => ({
-    /** Adds a member as a learner, and returns its ID. */
     add: async ({ name, peerUrl }) => {
         const row = (rows) => rows.find((listed) => (0,cluster_member/* hasPeerUrl */.Wc)(listed, peerUrl));
         const rows = await changeMemberList(through, (0,api_etcdctl/* memberAdd */.sy)(accessTo(through), name, peerUrl), (all) => row(all) !== undefined);
@@ -7313,7 +6213,6 @@ const memberListEditor = (through) => ({
     readdress: async (id, peerUrls) => {
         await changeMemberList(through, (0,api_etcdctl/* memberUpdate */.My)(accessTo(through), id, peerUrls), (rows) => rows.some((row) => row.id === id && peerUrls.split(',').every((url) => (0,cluster_member/* hasPeerUrl */.Wc)(row, url))));
     },
-    /** Makes every member write this member's entry to its database again. Nothing else changes. */
     rewrite: async ({ id, peerUrls }) => {
         await changeMemberList(through, (0,api_etcdctl/* memberUpdate */.My)(accessTo(through), id, peerUrls.join(',')), (rows) => rows.some((row) => row.id === id));
     },
@@ -7321,15 +6220,10 @@ const memberListEditor = (through) => ({
         await changeMemberList(through, (0,api_etcdctl/* memberRemove */.bc)(accessTo(through), id), (rows) => !rows.some((row) => row.id === id));
     },
 });
-/** The timeout lets the cluster agree on the change. */
 const accessTo = ({ member, requestMs }) => ({
     endpoint: member.clientUrl,
     commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs),
 });
-/**
- * Runs a command that changes the member list, and returns the new list. Throws Failure if etcd is not ready
- * for the change, or the list fails `isDone`. Other errors of the command are ignored.
- */
 const changeMemberList = async (through, command, isDone) => {
     const list = async () => {
         const listed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through.site, (0,api_etcdctl/* memberList */.JD)(accessTo(through))), replies/* parseMemberList */.Gv);
@@ -7350,7 +6244,6 @@ const changeMemberList = async (through, command, isDone) => {
     return rows;
 };
 const GATEWAY_MS = 2000;
-/** Temporary rejections by etcd. Nothing has changed after one, so the list need not be read. */
 const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/;
 const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure */.HR({
     what: 'cannot change the member list',
@@ -7358,10 +6251,6 @@ const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure *
     why,
     ...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
 });
-/**
- * Implements the engine's ClusterDriver on real hosts over SSH. Files to swap in must already be staged on
- * each host. All calls throw Failure.
- */
 const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, lastWords, say, }) => {
     const byName = new Map(sites.map((site) => [site.member, site]));
     const siteOf = (name) => {
@@ -7370,7 +6259,6 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
             throw new Error(`there is no site for ${name}`);
         return site;
     };
-    /** The old addresses of members that have not been restarted yet. */
     const oldAddresses = new Map(places.map((member) => [member.name, member]));
     const onRestarted = (name) => {
         oldAddresses.delete(name);
@@ -7466,14 +6354,8 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 
 
 
-/** Time limit for an update to reach the database. etcd commits ten times a second, if the disk keeps up. */
 const WRITE_TIMEOUT_MS = 30_000;
 const POLL_MS = 300;
-/**
- * Completes the member list that etcd 3.5 stores in each database, and waits until the stored lists are
- * right. It runs `member update` with unchanged URLs, which makes all members store the whole entry (etcd
- * server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes, since 3.5.20). Throws Failure.
- */
 const completeStoredMemberLists = async (items, context) => {
     const { desired, observed, signal, say } = context;
     const listed = observed.cluster?.members ?? [];
@@ -7523,7 +6405,6 @@ var evidence = __webpack_require__(29733);
 // EXTERNAL MODULE: ./src/etcd/unit/rewrite-start.ts
 var rewrite_start = __webpack_require__(67208);
 ;// CONCATENATED MODULE: ./src/apply/member-setup.ts
-/** Prepares the host of a joining member in another tool's layout. Each part may run again. */
 
 
 
@@ -7533,10 +6414,6 @@ var rewrite_start = __webpack_require__(67208);
 
 
 
-/**
- * Prepares a joining host in another tool's layout: directories and, as `setup` says, users, a disk check, a
- * copy of a member's installation or a first-start drop-in. Reloads systemd, starts nothing. Throws Failure.
- */
 const setUpMember = async (context, host, setup) => {
     const { folders, copy, firstStart } = setup;
     for (const user of copy?.users ?? [])
@@ -7577,10 +6454,6 @@ const writeFirstStartFiles = ({ site }, { layout }, { dropIn, settings }) => {
         { path: paths.dropIn, mode: '644', owner: 'root', group: 'root', content: dropIn },
     ]);
 };
-/**
- * Copies etcd, etcdctl and etcdutl from this action's release to where another tool has its binaries. Links
- * would not work: that tool would write through them into the stored release.
- */
 const programCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
     kind: 'program',
     path: tool === 'etcd' ? program : `${(0,cluster_places/* folderOf */.yS)(program)}/${tool}`,
@@ -7589,10 +6462,6 @@ const programCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etc
     owner: 'root',
     group: 'root',
 }));
-/**
- * Issues the keys and certificates of a joining member in another tool's layout, and returns them as files to
- * write. Each key comes first, so a host that has a certificate has its key.
- */
 const issuePairFiles = async ({ materials }, { member }, { pairs }) => {
     const issued = pairs.map(async ({ key, certificate, request }) => {
         const { privateKeyPem, certificatePem } = await materials.issue(member, request);
@@ -7603,10 +6472,6 @@ const issuePairFiles = async ({ materials }, { member }, { pairs }) => {
     });
     return (await Promise.all(issued)).flat();
 };
-/**
- * Reads the model member's environment files, and returns them with the new member's values. Writes nothing.
- * Throws Failure if one is gone or unsafe.
- */
 const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, etcdctlPair }) => {
     const { site } = (0,apply_context/* itemsWithHosts */._n)(context, [{ member: model, reason: '' }])[0].host;
     const read = await (0,entries/* describePaths */.E9)(site, environmentFiles.map(({ path }) => ({ kind: 'text', path })));
@@ -7644,7 +6509,6 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 
 
 
-/** Removes members that are down or need repair from the member list, one at a time. Throws Failure. */
 const removeFaultyMembers = async (items, context) => {
     const staying = membersBeforeJoin(context);
     const statuses = context.observed.cluster?.statuses ?? [];
@@ -7658,7 +6522,6 @@ const removeFaultyMembers = async (items, context) => {
         },
     });
 };
-/** Removes running members one at a time, after all new ones have joined. Throws Failure. */
 const removeRunningMembers = async (items, context) => {
     const { members } = context.desired;
     await removeFromMemberList(items, context, {
@@ -7670,10 +6533,6 @@ const removeFromMemberList = async (items, context, { staying, bystanders }) => 
     const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index].id }));
     await context.runEngine(memberTask(context, 'remove', { staying, moving }), removeEngine, MEMBER_RULES, bystanders);
 };
-/**
- * Adds new members one at a time: each starts as a learner, and is promoted once it has caught up. Also
- * removes its first-start drop-in or, in our layout, makes its unit require the WAL. Throws Failure.
- */
 const joinMembers = async (items, context) => {
     const { runEngine } = context;
     const joining = (0,apply_context/* hostsOfItems */.hP)(context, items);
@@ -7696,7 +6555,6 @@ const joinMembers = async (items, context) => {
         asked: [...staying, ...joining.map(({ member }) => member)],
     });
 };
-/** Stops and disables the services of removed members, and sets their data aside. Throws Failure. */
 const retireRemovedMembers = async (items, context) => {
     const clear = (host) => {
         const { id } = items.find(({ member }) => member === host.member.name);
@@ -7715,32 +6573,19 @@ const retireMemberOnHost = async (context, host, id) => {
         say(`${host.member.name}: the data of member ${id} is kept in ${path}`);
     await context.audit(host, `member ${id}, which was removed: service stopped and disabled, data set aside`);
 };
-/** Returns the members before any new one joins: those that stay, and those that are removed afterwards. */
 const membersBeforeJoin = (context) => {
     const { desired, plan } = context;
     const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
     const later = plan.stages.flatMap((stage) => (stage.kind === 'remove' ? stage.items : []));
     return [...desired.members.filter(({ name }) => !joining.includes(name)), ...leavingMembers(context, later)];
 };
-/**
- * Returns the members of the input `hosts`, staying or leaving, that are in etcd's member list but not in
- * `items`.
- */
 const otherListedMembers = ({ desired, observed: { cluster } }, items) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !items.some(({ member }) => member === name) && cluster !== undefined && (0,member_list/* listedAt */.PL)(cluster, peerUrl));
-/**
- * Returns the members that these items remove, as `hosts` describes them or else as the member list does.
- * Throws Error if one is not in the member list.
- */
 const leavingMembers = ({ desired, observed }, items) => items.map(({ member, id }) => {
     const row = observed.cluster?.members.find((each) => each.id === id);
     if (!row)
         throw new Error(`${member} (${id}) is in no member list`);
     return ((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).find(({ peerUrl }) => (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)) ?? (0,moved_members/* memberOfRow */.I6)(row));
 });
-/**
- * Stops and disables the other members of a cluster that is being rebuilt, and sets their data aside, so that
- * they cannot come back. Throws Failure, and undoes nothing.
- */
 const disbandOtherMembers = async (items, context) => {
     const { startedAt, say, signal } = context;
     const disbanding = (0,apply_context/* itemsWithHosts */._n)(context, items);
@@ -7756,10 +6601,6 @@ const disbandOtherMembers = async (items, context) => {
         await context.audit(host, `its cluster lost its quorum: service stopped and disabled, data of member ${id} set aside`);
     }), signal);
 };
-/**
- * Copies one member's data, then makes it the only member of its cluster with `--force-new-cluster`. With
- * etcd 3.6, the member also saves a raft snapshot and is restarted. Throws Failure.
- */
 const rebuildFromOneMember = async (items, context) => {
     const { desired, startedAt, say, notice } = context;
     for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
@@ -7786,10 +6627,6 @@ const rebuildFromOneMember = async (items, context) => {
         notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`);
     }
 };
-/**
- * Returns the record that a member's log needs so that `--force-new-cluster` keeps all that it has applied.
- * If there is one, the member is stopped: only then is it certain where the log ends. Throws Failure.
- */
 const findMissingMark = async ({ observed }, site) => {
     const read = async () => {
         const { end, endOffset, database } = await (0,data/* readDataExcerpts */.XM)(site);
@@ -7802,11 +6639,6 @@ const findMissingMark = async ({ observed }, site) => {
     await (0,data/* stopSurvivor */.tF)(site);
     return read();
 };
-/**
- * Returns `old` if a member's raft snapshot is inconsistent: its raft configuration differs from the member
- * list stored with it. Otherwise returns `right`. Returns undefined unless the member has etcd 3.6, the only
- * release that can lose membership changes at a start.
- */
 const judgeRaftSnapshotMembers = ({ observed }, { member }) => {
     const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member);
     if (!(0,raft_members/* canLoseMembers */.Jf)(binaries.etcd?.version ?? ''))
@@ -7814,10 +6646,6 @@ const judgeRaftSnapshotMembers = ({ observed }, { member }) => {
     const { snapshot } = raftMembers ?? {};
     return snapshot === undefined || (0,raft_members/* sameRaftMembers */.XQ)(snapshot.raft, snapshot.listed) ? 'right' : 'old';
 };
-/**
- * Prepares the hosts of new members, in our layout or another tool's. First stops and disables any removed
- * member there, and sets its data aside. Throws Failure.
- */
 const prepareJoiningHosts = async (items, context) => {
     await retireRemovedMembers(items.flatMap((item) => (item.act === 'clear' ? [item] : [])), context);
     const work = (0,apply_context/* itemsWithHosts */._n)(context, items);
@@ -7830,7 +6658,6 @@ const prepareJoiningHosts = async (items, context) => {
     const hosts = [...new Set(work.map(({ host }) => host))];
     await (0,apply_context/* onAllHosts */.ko)(hosts, 'no member was started by this run', setUp, context.signal);
 };
-/** Updates the member list with the peer URLs that these members already serve at. Throws Failure. */
 const updatePeerUrls = async (items, context) => {
     const { desired, observed, say } = context;
     const requestMs = (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts);
@@ -7844,7 +6671,6 @@ const updatePeerUrls = async (items, context) => {
 };
 
 ;// CONCATENATED MODULE: ./src/host/old-data.ts
-/** Lists and deletes the data that was set aside on a host. */
 
 
 
@@ -7866,10 +6692,6 @@ const parseOldFolders = (stdout) => `\n${stdout}`
         lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
     };
 });
-/**
- * Lists the data directories that were set aside next to `folders`, and next to the directories of the
- * service's earlier data moves. Throws Failure.
- */
 const listOldFolders = async (session, { serviceName, folders }, stateDir = cluster_places/* STATE_DIR */.e$) => {
     const label = 'list the old data directories';
     const { stdout } = await (0,refusal/* runScript */.j3)(session, {
@@ -7912,7 +6734,6 @@ const removeOldData = (items, context) => {
 };
 
 ;// CONCATENATED MODULE: ./src/host/move.ts
-/** Moves a member's data under its revert timer (sh/lib/move.sh). */
 
 
 
@@ -7921,16 +6742,9 @@ const removeOldData = (items, context) => {
 
 
 
-/** systemd waits 90 s for a service to stop, and then kills it. */
 const STOP_MS = 100_000;
-/** The timer must not fire while the move runs: systemd would hold the member's start back for the revert. */
 const TIMER_SLACK_MS = 30_000;
 const timeForMove = ({ copyMs, startMs }) => STOP_MS + copyMs + startMs;
-/**
- * Stops a member, moves its data or WAL, and starts it with the new unit. A directory that goes to another
- * disk is copied, and the original is renamed. Returns the paths of these originals. Throws Failure. Even
- * after a failure, the host keeps or rolls back the move by itself; `settleMove` reports which.
- */
 const moveData = async (site, move, roots = roll/* ROOTS */.GH) => {
     const { serviceName, serviceUser } = site.layout;
     const state = (0,roll/* rollStateDir */.OL)(site.layout, roots);
@@ -7957,11 +6771,6 @@ const moveData = async (site, move, roots = roll/* ROOTS */.GH) => {
     });
     return (0,etcdctl/* linesIn */.hl)(stdout);
 };
-/**
- * Has the host end a move of a member's data now, after any work in progress. The host keeps the move if the
- * member serves from its new directories. Otherwise it moves the data back and starts the member. Returns
- * whether the move was kept. Throws Failure.
- */
 const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
     const { layout } = site;
     const state = (0,roll/* rollStateDir */.OL)(layout, roots);
@@ -7997,7 +6806,6 @@ const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
 
 
 
-/** Moves data to other directories, one member at a time. Throws Failure. */
 const relocate = async (items, context) => {
     const { cleanupSites, runEngine } = context;
     const relocating = (0,apply_context/* itemsWithHosts */._n)(context, items);
@@ -8015,10 +6823,6 @@ const relocate = async (items, context) => {
     });
 };
 const HOST_GOES_ON = 'its host keeps trying to finish or roll back the move, and the next run waits for that';
-/**
- * Moves one member's data to other directories and starts it there with its new unit. First checks the disk
- * if the WAL moves. Throws Failure; the host undoes a move that fails.
- */
 const relocateMemberData = async (context, host, moves) => {
     const { startedAt: at, say } = context;
     const { member, site } = host;
@@ -8047,10 +6851,6 @@ const relocateMemberData = async (context, host, moves) => {
     const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ');
     await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`);
 };
-/**
- * Confirms or reverts the changes that an earlier run has left unconfirmed. If moves of data are among them,
- * only finishes or undoes the moves: the state of a member is unknown while its data moves. Throws Failure.
- */
 const settleLeftovers = async (items, context) => {
     const { observed, say, live } = context;
     const moving = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w)(observed, host.member).moving);
@@ -8069,32 +6869,19 @@ const settleLeftovers = async (items, context) => {
     }
     live.clear();
 };
-/**
- * Returns the time limits of a move of data: for the copy, by the largest database, and for the start,
- * `health-timeout`.
- */
 const dataMoveTimeLimits = ({ desired, observed }) => ({
     copyMs: (0,cluster_sizes/* timeForDatabase */.eH)(Math.max(0, ...(observed.cluster?.statuses ?? []).map(({ dbSize }) => dbSize ?? 0))),
     startMs: desired.health.timeoutMs,
 });
-/**
- * Waits until a host has finished or undone the move of its member's data, and returns true if it was
- * finished. Throws Failure.
- */
 const finishOrUndoDataMove = (context, { site }) => settleMove(site, dataMoveTimeLimits(context)).catch((error) => {
     throw (0,apply_context/* withState */.Q2)(error, HOST_GOES_ON);
 });
-/**
- * Waits for a member whose move of data was undone, even after a cancel. Returns whether its service became
- * active in time.
- */
 const waitForMemberAfterUndo = (context, host) => {
     const waiting = { ...context, hosts: [host], signal: new AbortController().signal };
     return waitUntilActive(waiting, () => undefined).then(() => true, () => false);
 };
 
 ;// CONCATENATED MODULE: ./src/engine/restart.ts
-/** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
 
 
 
@@ -8107,12 +6894,8 @@ const waitForMemberAfterUndo = (context, host) => {
 
 
 
-/** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
+
 const RESTART_RULES = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember };
-/**
- * Returns `RESTART_RULES`, except that the members in `frozen` go first while they still do not answer. Any
- * other unhealthy member blocks that, because a frozen member may still vote.
- */
 const rulesToRevive = (frozen) => ({
     ...RESTART_RULES,
     nextMember: (view, task, done, sick) => {
@@ -8138,10 +6921,10 @@ const callOrStop = async (work, stop, call) => {
 const restartAsItIs = (hosts) => async (work, { member, sick }, before) => {
     const { driver, task, signal } = work;
     const { done } = wordsForTask(task);
-    await callOrStop(work, { what: `it was not ${done}`, member, shown: true }, () => hosts.openTurn(member));
+    await callOrStop(work, { what: `${member} was not ${done}`, member, shown: true }, () => hosts.openTurn(member));
     const view = await checkBeforeOutage(work, member, before, sick);
     const isReboot = task.act === 'reboot';
-    const what = isReboot ? 'the reboot of its host is not complete' : 'it could not be restarted';
+    const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`;
     enterPhase(work, member, isReboot ? 'reboot' : 'restart');
     await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () => isReboot
         ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
@@ -8155,7 +6938,6 @@ const restartAsItIs = (hosts) => async (work, { member, sick }, before) => {
         .audit(member, isReboot ? 'rebooted, and healthy again' : roll_history/* RESTARTED_ENTRY */.W3)
         .catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
-/** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
 const requireHealthyAgain = async (work, member, notPid) => {
     const { policy, task } = work;
     const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid });
@@ -8168,22 +6950,22 @@ const requireHealthyAgain = async (work, member, notPid) => {
     const { verdict, view, cancelled } = await soakMember(work, member, { judge });
     const stop = { member, inHand: true, shown: true, cancelled };
     if (cancelled)
-        throw rollFailure(work, { ...stop, what: 'the run was cancelled before it was seen to be healthy again' });
+        throw rollFailure(work, {
+            ...stop,
+            what: `${(0,abort/* describeAbort */.e$)(work.signal)} before it was seen to be healthy again`,
+        });
     if (verdict.ok)
         return;
     const late = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
     throw rollFailure(work, {
         ...stop,
-        what: `it did not become healthy after its ${wordsForTask(task).act}${late}`,
+        what: `${member} did not become healthy after its ${wordsForTask(task).act}${late}`,
         why: await whyUnhealthy(work, member, verdict.reason, view),
         state: 'this run changed none of its files, so it has nothing to roll back',
         next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
         nextRun: {},
     });
 };
-/**
- * A unit that ran before and does not run now stops the run, because the same would happen on the next host.
- */
 const closeRestartTurn = async (work, hosts, member) => {
     enterPhase(work, member, 'other services');
     const stop = { what: 'its progress marker could not be written', member, shown: true };
@@ -8198,18 +6980,13 @@ const closeRestartTurn = async (work, hosts, member) => {
         kinds: ['service-down'],
     });
 };
-/**
- * Returns the engine that restarts members or, with the act `reboot`, their hosts: one at a time between
- * gates, never while they lead, and the leader last. Needs `RESTART_RULES`. Its result also has the members
- * that were not due after their `before-member`. It throws RollFailure.
- */
 const restartEngine = (hosts) => defineEngine(async (work) => {
     const { act, done } = wordsForTask(work.task);
     refuseDowntime(work);
     await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
         const { member } = turn;
         await beginTurn(work, member);
-        const stop = { what: `it was not ${done} after before-member`, member, shown: true };
+        const stop = { what: `${member} was not ${done} after before-member`, member, shown: true };
         if (await callOrStop(work, stop, () => hosts.isDue(member)))
             await actBetweenGates(work, turn, restartAsItIs(hosts));
         else
@@ -8235,7 +7012,6 @@ const bootArguments = ({ layout: { serviceName }, root = '' }, operation) => [
     serviceName,
     operation,
 ];
-/** Splits a script's output into rows of fields that are fit for messages. */
 const harmlessRows = (stdout) => (0,etcdctl/* linesIn */.hl)(stdout).map((line) => line.split('\t').map((field) => (0,src_text/* visibleLine */.P8)(field)));
 const NEEDS = ['yes', 'no'];
 const STARTS = ['manual', 'transient'];
@@ -8247,7 +7023,6 @@ const FLEETING = [
     'other-device',
     'passphrase',
 ];
-/** Reads what decides whether a member would come back. It needs `paths` to start. Throws Failure. */
 const readBootFacts = async (site, operation, paths) => {
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
         label: `read what a ${operation} needs`,
@@ -8293,10 +7068,6 @@ const readBootFacts = async (site, operation, paths) => {
         ...(route && { route: { from: route[0] ?? '', to: route[1] ?? '' } }),
     };
 };
-/**
- * Has systemd read an edited unit, records the start of the member's turn, and returns the boot ID. Throws
- * Failure.
- */
 const openTurn = async (site, operation) => {
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
         label: `record the ${operation}`,
@@ -8306,12 +7077,7 @@ const openTurn = async (site, operation) => {
     });
     return stdout.trim();
 };
-/** The exit code of sh/roll/reboot.sh if no reboot is under way. */
 const NOT_REBOOTING = 24;
-/**
- * Asks the host to end the boot `bootId`. Throws Failure only if it refuses. The connection may end before
- * the answer, or fall silent, so only the boot ID can tell the outcome.
- */
 const requestReboot = async (site, bootId, entry) => {
     const args = [...bootArguments(site, 'reboot'), bootId, (0,service/* auditLine */.kk)(site, entry)];
     const result = await site
@@ -8320,7 +7086,6 @@ const requestReboot = async (site, bootId, entry) => {
     if (result?.code === NOT_REBOOTING)
         throw (0,refusal/* commandFailure */._I)(site, 'it refuses to reboot', result);
 };
-/** Throws Failure, also if the host does not answer within five seconds. */
 const readBootState = async (site) => {
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
         label: 'read the boot ID',
@@ -8331,10 +7096,6 @@ const readBootState = async (site) => {
     const [bootId = '', system = '', service] = stdout.split('\n');
     return { bootId, isBooting: service !== 'active' && !['running', 'degraded'].includes(system) };
 };
-/**
- * Waits up to `timeoutMs` for the services that ran before a reboot, and records that the member's turn is
- * over. Returns the services that do not run; the state `ended` is not an error. Throws Failure.
- */
 const closeTurn = async (site, operation, timeoutMs) => {
     const { stdout } = await (0,refusal/* runScript */.j3)(site, {
         label: `record the end of the ${operation}`,
@@ -8344,7 +7105,6 @@ const closeTurn = async (site, operation, timeoutMs) => {
     });
     return harmlessRows(stdout).map(([unit = '', state = '']) => ({ unit, state }));
 };
-/** Deletes the marker file of the member's turn, so that the next run starts over. Throws Failure. */
 const forgetTurn = async (site, operation) => {
     await (0,refusal/* runScript */.j3)(site, {
         label: `delete the marker file of the ${operation}`,
@@ -8378,7 +7138,6 @@ var connect_failure = __webpack_require__(52335);
 // EXTERNAL MODULE: ./src/ssh/sudo-failure.ts
 var sudo_failure = __webpack_require__(52354);
 ;// CONCATENATED MODULE: ./src/apply/reboot.ts
-/** Takes a host through a reboot: from the request until the run has its connection and its locks back. */
 
 
 
@@ -8388,20 +7147,12 @@ var sudo_failure = __webpack_require__(52354);
 
 
 const reboot_POLL_INTERVAL_MS = 500;
-/** sshd and fail2ban ban an address whose logins fail often, as they do while "System is booting up". */
 const PAUSES_AFTER_REFUSED_LOGIN = 10;
-/** A run that the other hosts refuse holds the lock of this one for a few seconds. */
 const RELOCK_MS = 10_000;
-/**
- * Reboots a host, and waits until it has another boot ID, is locked again, and has got as far as etcd. The
- * locks on the other hosts keep other runs out meanwhile. Throws Failure, at once if the run is cancelled,
- * the host shows another key, or another run has taken it.
- */
 const rebootAndWait = async (site, reboot) => {
     const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = reboot_POLL_INTERVAL_MS } = reboot;
     for (const lock of locks)
         lock.expectLoss();
-    /** Returns what is still missing, or undefined. */
     const observe = async () => {
         // The old connection stays while it answers, because it holds the locks.
         const state = await readBootState(site).catch(async () => {
@@ -8445,7 +7196,6 @@ const rebootAndWait = async (site, reboot) => {
 const isBeyondWaiting = (error) => (0,connect_failure/* showsOtherHostKey */.mD)(error) ||
     (0,sudo_failure/* isSudoPasswordRejected */.BV)(error) ||
     (error instanceof src_failure/* Failure */.HR && error.facts.kinds?.includes('lock-taken') === true);
-/** Takes the locks of a host again. Throws Failure, of the kind `lock-taken` if another run has one. */
 const lockAgain = async (locks, signal) => {
     for (const lock of locks) {
         const take = () => lock.take().catch((error) => error);
@@ -8484,18 +7234,13 @@ const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
 
 
 
-/** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
+
 const HUNG_STOP_SECONDS = 10;
 const restartTask = (context, items) => {
     const { members, ...task } = defragmentTask(context, items);
     const place = ({ name }) => items.findIndex(({ member }) => member === name);
     return { ...task, act: context.operation, members: members.toSorted((a, b) => place(a) - place(b)) };
 };
-/**
- * Checks whether a member is restarted after its `before-member`. The hook may have patched the host, so
- * everything that the plan has checked about the host is checked again. Throws Failure if the member would
- * not come back.
- */
 const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
     if (context.desired.roll.beforeMember === '')
         return true;
@@ -8526,7 +7271,6 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
         kinds: (0,src_failure/* kindsOf */.tG)(findings),
     });
 };
-/** Returns the engine's access to the hosts. Adds the members that turn out not to be due to `spared`. */
 const restartHosts = (context, items, spared) => {
     const { operation, desired, cleanupSites, live } = context;
     const siteOf = (name) => cleanupSites.find(({ member }) => member === name);
@@ -8555,19 +7299,17 @@ const restartHosts = (context, items, spared) => {
             const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs);
             const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
             if (ended.length > 0)
-                context.warn(`${member}: no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`);
+                context.warn((0,member_sentence/* ofMember */.mB)(member, `no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`));
             const down = units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`));
             const next = (0,neighbours/* adviceOnServicesDown */.Ar)(siteOf(member).layout.serviceName);
             return down.length > 0 ? { why: down.join(', '), next } : undefined;
         },
     };
 };
-/** Finishes the turns of an earlier run, including the check of other services. Throws Failure. */
 const finishRestartTurns = (items, context) => finishTurns(items, context, async (work, member) => {
     if ((0,restart_turns/* hasOpenRestartTurn */.pK)(context.observed, member))
         await closeRestartTurn(work, restartHosts(context, [], new Set()), member);
 });
-/** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
 const restartInTurn = async (items, context) => {
     const spared = new Set();
     const engine = waitingForDependentUnits(context, restartEngine(restartHosts(context, items, spared)));
@@ -8581,7 +7323,6 @@ const restartInTurn = async (items, context) => {
         throw error;
     }
 };
-/** Deletes the marker files of the members' turns. Throws Failure. */
 const forgetTurns = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'all members are done, and the cluster is healthy', ({ site }) => forgetTurn(site, context.operation), context.signal);
 const thawMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'no member was restarted', async (host) => {
     await thawService(host.site);
@@ -8616,14 +7357,13 @@ var differences_differences = __webpack_require__(30612);
 var differences_unit = __webpack_require__(6784);
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var plan_findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts + 1 modules
-var other_etcds = __webpack_require__(87380);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts
+var other_etcds = __webpack_require__(70640);
 // EXTERNAL MODULE: ./src/plan/other-etcds/other-services.ts
 var other_services = __webpack_require__(81771);
 // EXTERNAL MODULE: ./src/plan/restore/old-cluster.ts
 var old_cluster = __webpack_require__(22552);
 ;// CONCATENATED MODULE: ./src/plan/restore/hosts.ts
-/** Decides which release and files the hosts of a restore get, and checks that they can take the data. */
 
 
 
@@ -8651,11 +7391,6 @@ var old_cluster = __webpack_require__(22552);
 
 
 
-/**
- * Returns the release of the restored members: `version`, else that of an interrupted restore, else the
- * hosts' newest, else the snapshot's if it can raise the revision. The last resort is the best patch of the
- * snapshot's minor, or the recommended release.
- */
 const restoreVersion = (situation, snapshot) => {
     const { desired, observed } = situation;
     const { release, minor, isOldData } = snapshot;
@@ -8674,7 +7409,6 @@ const restoreVersion = (situation, snapshot) => {
         (upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED */.Q$));
 };
 const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
-/** Reports a release that must not be started on this snapshot. */
 const releaseFindings = (version, { minor }, isAdopted = false) => {
     // A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
     const advice = (release) => isAdopted
@@ -8701,19 +7435,9 @@ const releaseFindings = (version, { minor }, isAdopted = false) => {
         next: remedy((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
     });
 };
-/** Returns the value that a flag has at a member's next start. */
 const settingOn = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
-/**
- * Checks whether a host's unit is left over from a removed member, and has other data directories than the
- * inputs. That happens if the other members' data was moved later.
- */
 const hasOnlyStaleUnit = ({ layout }, host) => (0,evidence/* hasRetiredUnit */.YC)(host) &&
     (settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== (0,cluster_places/* walFolder */.F9)(layout));
-/**
- * Returns the unit and quota with which a restored member starts, and what its host lacks. A restore often
- * has few inputs, so it changes no CA and no file of another tool. Our unit is kept unless it is a removed
- * member's with other directories, name, address or a port changes, or `etcd-args` is set.
- */
 const planRestoredHost = ({ desired, observed }, member, now) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     const present = host.service.unit?.text ?? '';
@@ -8747,13 +7471,8 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
         differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),
     };
 };
-/**
- * The stage `restore-prove` would not notice an expired server or peer certificate, because it uses other
- * certificates.
- */
 const hasExpiredCertificate = ({ files }, now) => [files.serverCertificate, files.peerCertificate].some((file) => ((0,certificate/* readCertificate */.w$)(file?.text ?? '')?.notAfter ?? now) < now);
 const TLS_ASPECTS = ['ca', 'certificate', 'modes'];
-/** Reports hosts that need a certificate which this run cannot issue, or the others would not accept. */
 const certificateFindings = ({ certificates, mode }, hosts) => {
     const other = hosts.find(({ hasOtherCa }) => hasOtherCa);
     const canSign = mode === 'plan' ? certificates.caPem !== '' : certificates.issuerPem !== undefined;
@@ -8773,10 +7492,6 @@ const certificateFindings = ({ certificates, mode }, hosts) => {
         };
     });
 };
-/**
- * Reports members that a restore cannot work on: something else runs them, or the inputs would change another
- * tool's layout. This check needs only the first observation.
- */
 const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap((host) => {
     const { member, runBy, adopted } = host;
     return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
@@ -8794,10 +7509,6 @@ const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap(
         }),
     ]);
 });
-/**
- * Reports other etcd services whose data or ports a restore would use. Call it before the check of `confirm`,
- * or the plan would ask to confirm their cluster's ID.
- */
 const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     // A host that leaves starts nothing, and only its data is set aside.
@@ -8805,14 +7516,9 @@ const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayin
         return [];
     return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host));
 });
-/**
- * Reports settings with which a restored member must not start, by the same check as a deploy, if it keeps
- * its present unit.
- */
 const keptUnitFindings = ({ desired, observed }, { member, host, unit }) => unit === host.service.unit?.text
     ? environment/* settingsCheck */.O0.find({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, works: new Set(['start']) })
     : [];
-/** Reports everything on the hosts that would make a restore fail half-way. */
 const restoreHostFindings = (situation, snapshot, now) => {
     const { desired, observed } = situation;
     const ofMember = (member) => [
@@ -8875,7 +7581,6 @@ const restoreFolderFindings = ({ desired, observed, traces }, member) => {
         })),
     ];
 };
-/** The directories differ between members after an interrupted data move. */
 const haveSameDirectories = (hosts) => {
     const inUse = hosts.filter((host) => host.service.unit && !(0,evidence/* hasRetiredUnit */.YC)(host));
     return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2);
@@ -8923,7 +7628,6 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
         }),
     ];
 };
-/** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */
 const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
     const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
     const { dataDir, walDir, stateDir } = host;
@@ -8956,9 +7660,7 @@ var external_node_tls_ = __webpack_require__(41692);
 
 
 const SILENCE_MS = 30_000;
-/** Requests that arrive together share a write to the disk. */
 const PARALLEL_REQUESTS = 128;
-/** Returns a LeaseRevokeRequest (api/etcdserverpb/rpc.proto) in gRPC's frame. `id` is in signed hex. */
 const revokeRequest = (id) => {
     let rest = BigInt.asUintN(64, id.startsWith('-') ? -BigInt(`0x${id.slice(1)}`) : BigInt(`0x${id}`));
     // Its only field has the number 1, and is written in groups of seven bits, the lowest first.
@@ -8968,7 +7670,6 @@ const revokeRequest = (id) => {
     message.push(Number(rest));
     return Buffer.from([0, 0, 0, 0, message.length, ...message]);
 };
-/** Resolves when the call ends, whatever etcd answered. Rejects if the stream fails. */
 const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
     const request = client.request({
         ':method': 'POST',
@@ -8978,11 +7679,6 @@ const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
     });
     request.on('error', reject).on('close', resolve).resume().end(revokeRequest(id));
 });
-/**
- * Revokes leases in a restored member that is still closed to clients (`whileClosed`), over one forwarded
- * connection with the member's temporary TLS files. Ignores etcd's answers, as a lease may expire meanwhile:
- * the caller must check which leases remain. Rejects if sshd forbids forwarding, or the connection fails.
- */
 const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
     const label = 'read the port of the new member';
     const args = [`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`];
@@ -9012,10 +7708,6 @@ const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/restore-work.ts
-/**
- * Calls `scope`, a with-style function that provides a resource, for all items at once, and runs `work` with
- * all those resources. They are released together, and before the promise settles.
- */
 const withAllScopes = async (items, scope, work) => {
     let close = () => { };
     const closing = new Promise((resolve) => (close = resolve));
@@ -9056,11 +7748,6 @@ const withAllScopes = async (items, scope, work) => {
 
 
 
-/**
- * Starts the restored members so that no client can reach them, checks their member list, data and a write,
- * and stops them again. Meanwhile it clears the snapshot's alarms and downgrade, and revokes its leases if
- * that was asked for. Throws Failure.
- */
 const verifyRestoredMembers = (start) => withAllScopes(start.members, (one, inside) => (0,restore/* whileClosed */.uF)(one.site, trialStartCommand(one, start.record.version), inside), async () => {
     // No client is served meanwhile, so requests that do not depend on each other are sent together.
     const serving = start.members.map((one) => waitForRestoredStatus(start, one));
@@ -9085,10 +7772,6 @@ const verifyRestoredMembers = (start) => withAllScopes(start.members, (one, insi
     start.say('the new members have a leader and no alarm, and accept writes');
 });
 const PROBE_KEY = 'etcd-deploy/probe/restore';
-/**
- * Returns etcd's command line for the first start of a restored member, which no client can reach. It leaves
- * out the directories and the listener for clients.
- */
 const trialStartCommand = ({ member, observed, programs }, version) => {
     const { name, clientUrl } = member;
     const given = settingOn(observed, 'election-timeout') ?? '';
@@ -9109,10 +7792,6 @@ const trialStartCommand = ({ member, observed, programs }, version) => {
     ];
 };
 const restoreCheckFailure = (why, where, step = (0,src_failure/* retryAfter */.P9)('check the disks of the hosts (dmesg)')) => new src_failure/* Failure */.HR({ what: 'the restored members failed their check', where, why, ...step });
-/**
- * Runs etcdctl with `words` against one restored member for at most `ms`, and returns the parsed reply or the
- * reason why there is none. Throws Failure if its etcd has exited.
- */
 const askRestoredMember = async (one, words, parse, ms) => {
     const result = await (0,restore/* askClosedMember */.QT)(one.site, [one.programs.etcdctl, ...words], ms);
     if (result.code !== restore/* CLOSED_EXITED */.rU)
@@ -9126,7 +7805,6 @@ const requireRestoredAnswer = async (start, one, words, parse) => {
         return answer.value;
     throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, src_failure/* RETRY */.p6);
 };
-/** The replies are in the order of the members. */
 const requireAllRestoredAnswers = (start, words, parse) => Promise.all(start.members.map((one) => requireRestoredAnswer(start, one, words, parse)));
 const firstRowParser = (parse) => (stdout) => {
     const [row] = parse(stdout);
@@ -9139,10 +7817,6 @@ const [STATUS, HASH] = [
     ['endpoint', 'hashkv'],
 ];
 const [closed_start_readStatus, readHash] = [firstRowParser(replies/* parseEndpointStatus */.Nf), firstRowParser(replies/* parseEndpointHashKv */.CM)];
-/**
- * Waits until a restored member serves, which needs a quorum, and returns its status. Throws Failure if it
- * exits or does not serve in time.
- */
 const waitForRestoredStatus = async (start, one) => {
     const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - (0,cluster_sizes/* timeForDatabase */.eH)(0);
     const observe = () => askRestoredMember(one, STATUS, closed_start_readStatus, 3000);
@@ -9153,10 +7827,6 @@ const waitForRestoredStatus = async (start, one) => {
         next: 'check that the peer port is open between the hosts, or raise health-timeout',
     });
 };
-/**
- * Throws Failure unless the member list has exactly the restored members, and each has the planned cluster ID
- * and a revision above the old one. Returns `statuses` unchanged.
- */
 const requireRestoredIdentity = async (start, statuses) => {
     const { members, record } = start;
     const list = await requireRestoredAnswer(start, members[0], ['member', 'list'], replies/* parseMemberList */.Gv);
@@ -9173,10 +7843,6 @@ const requireRestoredIdentity = async (start, statuses) => {
     }
     return statuses;
 };
-/**
- * Cancels a downgrade and disarms the alarms that came with the snapshot, and first defragments a restored
- * database that is full. Throws Failure if it is still at its quota.
- */
 const clearDowngradeAndAlarms = async (start, statuses) => {
     const { members, contents, quota, say } = start;
     if (statuses.some(({ downgradeTo }) => downgradeTo)) {
@@ -9198,17 +7864,12 @@ const clearDowngradeAndAlarms = async (start, statuses) => {
         throw restoreCheckFailure(`without its history the database still holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and the quota is ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`, undefined, (0,src_failure/* retryWithOtherInputs */.OC)('raise --quota-backend-bytes'));
     say(`the database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and all alarms are disarmed`);
 };
-/** Returns the IDs of the leases that any restored member has. Throws Failure. */
 const listLeases = async (start) => {
     // A member lists its own leases, so it must first catch up with the others, as it does for this read.
     await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String);
     return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())];
 };
 const LEASES_PER_CALL = 128;
-/**
- * Tries to revoke leases with etcdctl, shared out among all hosts. Returns the last error line that etcdctl
- * printed; empty if there was none.
- */
 const revokeLeasesFromAllHosts = async ({ members }, ids) => {
     const left = [...ids];
     const share = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length));
@@ -9221,10 +7882,6 @@ const revokeLeasesFromAllHosts = async ({ members }, ids) => {
     }));
     return (0,src_text/* visibleLine */.P8)(complaint);
 };
-/**
- * Revokes all leases of the restored cluster, and throws Failure if a member has one left. Deleting only
- * their keys would not do: a client that can still renew its lease believes that it holds its locks.
- */
 const revokeLeases = async (start) => {
     const { members, pems, say, signal } = start;
     const all = await listLeases(start);
@@ -9246,11 +7903,6 @@ const revokeLeases = async (start) => {
     say(`revoked ${(0,src_text/* count */.U9)(all.length, 'lease')}, and no member has one left`);
 };
 const parseKeyCount = (stdout) => (0,replies/* asNumber */.i)((0,replies/* asFields */.qI)((0,replies/* parseExactJson */.lQ)(stdout, 'get'))['count']) ?? 0;
-/**
- * Throws Failure unless all restored members have the snapshot's number of keys and the same hash. If nothing
- * was written since their start, the hash must also match that of the snapshot in a temporary etcd, if known.
- * `first` has the hashes from right after the start.
- */
 const requireSnapshotData = async (start, first) => {
     const { members, reference, say } = start;
     const restoredAt = first[0].compactRevision;
@@ -9300,7 +7952,6 @@ const requireSnapshotData = async (start, first) => {
 
 
 
-/** A run that continues a committed restore has no snapshot, so this function throws Error in such a run. */
 const restoreSourceOf = (context) => {
     const { source } = context.restore;
     if (source === undefined)
@@ -9315,10 +7966,6 @@ const restoreRecordFor = (context, name, phase) => {
 };
 const isPlannedAfterCommit = ({ plan }, { member }, act) => plan.stages.some((stage) => stage.kind === 'restore-install' &&
     stage.items.some((item) => item.member === member.name && item.act === act));
-/**
- * Returns the directory with etcd's binaries for a restored member: `bin-dir`, or the unpacked release if
- * that is activated only after the commit.
- */
 const restoreBinDirOn = async (context, host) => {
     const [{ binDir }, { version }] = [host.site.layout, context.desired.release];
     if (!isPlannedAfterCommit(context, host, 'install-release'))
@@ -9326,7 +7973,6 @@ const restoreBinDirOn = async (context, host) => {
     const { sha256 } = await context.materials.archiveFor(host.machine, version);
     return (0,host_release/* releasePath */.bD)({ binDir, version, sha256 });
 };
-/** `tool` is the path of the binary that works on snapshot files. */
 const restoreProgramsOn = async (context, host) => {
     const toolkit = (0,as_member/* toolkitOf */.IR)(host.site);
     if (toolkit) {
@@ -9340,16 +7986,12 @@ const restoreProgramsOn = async (context, host) => {
         tool: `${folder}/${(0,storage_data/* snapshotTool */.xz)(context.desired.release.version)}`,
     };
 };
-/**
- * Gives hosts what a restore needs and what does not affect their old members: the user, directories and an
- * inactive release. Checks the disk if `max-fsync` is set, and has etcd try the flags and any new
- * certificate. Throws Failure.
- */
 const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,apply_context/* hostsOfItems */.hP)(context, items), async (host) => {
     const { desired, materials } = context;
     const { site, member } = host;
     const { layout } = site;
-    if (!(0,state_hosts/* hostOf */.w)(context.observed, member).userExists)
+    const { userExists, account } = (0,state_hosts/* hostOf */.w)(context.observed, member);
+    if (!userExists || account?.isUnfinished)
         await (0,files/* ensureUser */.yw)(site, layout.serviceUser);
     await (0,files/* ensureDirectories */.m5)(site);
     if (desired.maxFsyncMs !== undefined)
@@ -9365,15 +8007,7 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
             caPem: desired.certificates.caPem,
         });
 });
-/**
- * Sends each host the snapshot and TLS files for the closed start, and builds its new data beside the old.
- * Hashes the snapshot in a temporary etcd, for the later check. Throws Failure.
- */
 const buildRestoreData = (items, context) => buildRestoreDataOn(context, (0,apply_context/* hostsOfItems */.hP)(context, items));
-/**
- * Besides building the new data, this function hashes the snapshot in a temporary etcd, and keeps the result
- * in `context.restore.reference`.
- */
 const buildRestoreDataOn = async (context, hosts) => {
     const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)];
     const { token, snapshot, members } = work.record;
@@ -9401,10 +8035,6 @@ const buildRestoreDataOn = async (context, hosts) => {
         readReference(),
     ]);
 };
-/**
- * Protects the snapshot from deletion, runs `before-member` for all, and records the restore on each host,
- * which keeps etcd from starting. Then stops or kills the members, the leader last. Throws Failure.
- */
 const stopOldMembers = async (items, context) => {
     const [work, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
     await restoreSourceOf(context).protect();
@@ -9428,12 +8058,7 @@ const stopOldMembers = async (items, context) => {
             return (0,restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
         });
 };
-/** etcd's largest recommended database. The size of a stopped member's is not known. */
 const LARGEST_DATABASE = 8 * 1024 ** 3;
-/**
- * Renames the old data on all hosts, and keeps its highest revision in `context.restore.record`. Builds the
- * new data again if it is not far enough above that revision. Throws Failure.
- */
 const setAllOldDataAside = async (items, context) => {
     const [work, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
     const built = (0,restore_record/* revisionBump */.wv)(work.record);
@@ -9450,10 +8075,6 @@ const setAllOldDataAside = async (items, context) => {
     if ((0,restore_record/* revisionBump */.wv)(work.record) !== built)
         await buildRestoreDataOn(context, hosts.filter((host) => staysInCluster(context, host)));
 };
-/**
- * Runs the restored members closed to clients: checks their data and a write, clears alarms and a downgrade,
- * and revokes leases if asked to. Throws Failure.
- */
 const runRestoreTrial = async (items, context) => {
     const { say, signal, desired, observed } = context;
     const { record, reference } = context.restore;
@@ -9474,10 +8095,6 @@ const runRestoreTrial = async (items, context) => {
         timeoutMs: desired.health.timeoutMs,
     });
 };
-/**
- * Records on all hosts that the restore is committed, after which it can only be finished and not undone.
- * Throws Failure.
- */
 const commitRestore = async (items, context) => {
     const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
     // The record names only the hosts that stay. A cancel could miss a commit that only another host has.
@@ -9486,10 +8103,6 @@ const commitRestore = async (items, context) => {
         await awaitOnEachHost(context, group, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'committed')));
     }
 };
-/**
- * Moves the restored data into place, starts the members, and disables etcd on hosts that leave. If the plan
- * checks health, waits and reports the downtime. Then runs `after-member` for all. Throws Failure.
- */
 const startRestoredMembers = async (items, context) => {
     const [{ record }, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
     const inTurn = newStartQueue(context);
@@ -9510,10 +8123,6 @@ const startRestoredMembers = async (items, context) => {
     for (const { member } of hosts)
         await context.restoreHook('after', member);
 };
-/**
- * Waits until the restored members are active, or throws Failure. If this run stopped a cluster that served,
- * and sees it serve again, reports the downtime.
- */
 const waitAndReportDowntime = async (context, hosts) => {
     const { stoppedAt } = context.restore;
     let firstActiveAt;
@@ -9535,19 +8144,11 @@ const waitAndReportDowntime = async (context, hosts) => {
     context.say(`no member served for ${(0,format/* formatDuration */.a3)(ms)}`);
     context.keep.downtime(ms);
 };
-/**
- * Lets backups delete the restored snapshot again, and records the restore as done on all hosts. Throws
- * Failure.
- */
 const finishRestore = async (items, context) => {
     const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
     await awaitOnEachHost(context, hosts, ({ site }) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, context.desired.snapshot.dir));
     await awaitOnEachHost(context, hosts, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'done')));
 };
-/**
- * Undoes an uncommitted restore: puts the old data back, starts the members that ran, unprotects the
- * snapshot, runs `after-member`. Failures only warn. Returns `error` with the hosts' state, to be thrown.
- */
 const undoRestore = async (context, error) => {
     const { desired, cleanupSites, warn } = context;
     const { hasBegun, hooked } = context.restore;
@@ -9595,9 +8196,7 @@ const adoptedFactsOf = ({ observed }, { member }) => {
         throw new Error(`${member.name} has this action's layout`);
     return host;
 };
-/** Issues the first key and certificate of a member. A second call returns the same ones. Throws Failure. */
 const firstPairOf = (context, host) => context.materials.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
-/** Writes the CA file, key and certificate of members that have none, all at once. Throws Failure. */
 const placeTlsFiles = (items, context) => {
     const place = async (host) => {
         const { site } = host;
@@ -9629,11 +8228,6 @@ var forward = __webpack_require__(5587);
 // EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
 ;// CONCATENATED MODULE: ./src/observe/logins.ts
-/**
- * Tests each user's login and permissions on a member. etcd checks the permissions for both branches of a
- * transaction before it runs one (server/etcdserver/apply_auth.go, checkTxnAuth). A deletion in the branch
- * that is never taken therefore verifies the write permission, and changes nothing.
- */
 
 
 
@@ -9645,13 +8239,8 @@ var gateway = __webpack_require__(59594);
 
 
 
-/** The end of the keys that are tried. No client has such a key, so no value of theirs is read. */
 const TRIED = 'etcd-deploy-trial';
 const keyBelow = (prefix) => (0,keys_keys/* prefixRange */.EE)(`${prefix}${TRIED}`).from;
-/**
- * Returns the requests that test a user's permissions: one that must be allowed, and a read and a write that
- * must be denied. If possible, the denied requests use the key prefixes of the declared users in `all`.
- */
 const trialsOf = (user, all) => {
     if (user.isRoot)
         return [{ what: 'use the permissions of the role root', isAllowed: true }];
@@ -9669,7 +8258,6 @@ const trialsOf = (user, all) => {
     const keys = { reads: prefixesFor('read').map(keyBelow), deletes: prefixesFor('write').map(keyBelow) };
     return [{ what: 'use its keys', isAllowed: true, keys }, ...denied('read'), ...denied('write')];
 };
-/** Returns what is wrong with the answer to a trial, as a clause. `error` is undefined after a success. */
 const faultOfTrial = ({ what, isAllowed }, error) => {
     if (error === undefined)
         return isAllowed ? undefined : `can ${what}, which should be denied`;
@@ -9677,17 +8265,12 @@ const faultOfTrial = ({ what, isAllowed }, error) => {
         return `cannot ${what}: ${error}`;
     return (0,status_answers/* authenticationRefusal */.dz)(error)?.cause === 'no-role' ? undefined : `cannot try to ${what}: ${error}`;
 };
-/**
- * Tries the action's own login on a member, and then each user's over gRPC. Users with a password also try
- * the JSON gateway, whose certificate must be from a CA in `caPem`. Never rejects.
- */
 const tryLogins = async (at, credentials, caPem) => {
     const all = credentials.map(({ user }) => user);
     const trials = credentials.map((credential) => ({ ...credential, trials: trialsOf(credential.user, all) }));
     const problems = await tryOverGrpc(at, trials).catch((error) => [(0,src_failure/* errorClause */.Y7)(error)]);
     return problems.length > 0 ? { problems } : tryOverGateway(at, trials, caPem);
 };
-/** Runs the trials with the host's etcdctl, and returns the first problem of each user. */
 const tryOverGrpc = async ({ member, site }, users) => {
     const calls = users.flatMap(({ user, password, pair, trials }) => trials.map(({ keys }) => ({
         words: keys ? ['txn'] : ['user', 'list'],
@@ -9725,10 +8308,6 @@ const gatewayRequestOf = ({ keys }) => {
         { success, failure: keys.deletes.map((key) => ({ request_delete_range: range(key) })) },
     ];
 };
-/**
- * Runs the trials of users with a password through a forwarded connection. An error that does not come from
- * etcd's authentication only means that the gateway cannot be tried: it is off, or out of reach.
- */
 const tryOverGateway = async ({ member, site }, users, ca) => {
     const problems = [];
     let lendsName = false;
@@ -9762,7 +8341,6 @@ const tryOverGateway = async ({ member, site }, users, ca) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/users.ts
-/** The stages that set up users, enable or disable authentication, and verify the logins. */
 
 
 
@@ -9776,7 +8354,7 @@ const tryOverGateway = async ({ member, site }, users, ca) => {
 
 
 
-/** Returns the calls of etcdctl that change a user. Each may find its work done by a run that has died. */
+
 const callsOfChange = (change, password) => {
     const { user, account, addsRole, grants, revokes, gains, loses } = change;
     const role = (0,users/* roleOfUser */.dV)(user);
@@ -9810,15 +8388,10 @@ const changeThrough = async ({ site, currentMember }, label, calls) => {
         throw new src_failure/* Failure */.HR({ what: `cannot ${label}`, where: (0,refusal/* describeHost */.Ys)(site), why });
     });
 };
-/** Returns the host of a member with a session that keeps working after a cancel. */
 const despiteCancel = ({ cleanupSites }, host) => ({
     ...host,
     site: cleanupSites.find(({ member }) => member === host.member.name) ?? host.site,
 });
-/**
- * Adds and changes users. While authentication is enabled, a marker file on the host ensures that the logins
- * are verified afterwards.
- */
 const changeUsers = async (items, context) => {
     const [host] = (0,apply_context/* hostsOfItems */.hP)(context, items);
     const passwordOf = ({ user: name, account = 'add' }) => {
@@ -9841,10 +8414,8 @@ const changeUsers = async (items, context) => {
     await context.audit(host, `set up users of etcd: ${names}`);
 };
 const DISABLE = { words: ['auth', 'disable'] };
-/** The time that the verification of the logins gets for each user, in addition to `health-timeout`. */
 const SECONDS_FOR_USER = 5;
 const timerSeconds = ({ desired, credentials }) => Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length;
-/** Disables authentication, or enables it under a timer, which `verifyLogins` ends. */
 const switchAuthentication = async (items, context) => {
     const [{ item, host }] = (0,apply_context/* itemsWithHosts */._n)(context, items);
     if (!item.isOn) {
@@ -9872,11 +8443,6 @@ const newClusterId = async ({ site, currentMember }) => {
     const state = 'authentication is still off';
     throw new src_failure/* Failure */.HR({ what: `cannot ${where.label}`, where: (0,refusal/* describeHost */.Ys)(site), why: answer?.reason, state });
 };
-/**
- * Disables authentication again after it was enabled under a timer on `host`. The timer is asked first: it
- * has a login that this run may lack. If the timer is gone, or its member is down, any member will do. Throws
- * Failure.
- */
 const undoSwitch = async (context, host) => {
     const { site } = despiteCancel(context, host);
     if (await (0,host_users/* endSwitch */.Kt)(site, 'undo'))
@@ -9887,11 +8453,7 @@ const undoSwitch = async (context, host) => {
     });
     await (0,host_users/* endSwitch */.Kt)(site, 'forget');
 };
-/**
- * Tries to disable the authentication that this run has enabled, and returns the state for the run's failure.
- */
 const undoAndDescribe = (context, host) => undoSwitch(context, host).then(() => 'authentication is off again, and the users stay', (error) => `authentication may still be on (${(0,src_failure/* errorClause */.Y7)(error)}), until the timer on ${host.member.name} or the next deploy disables it`);
-/** Disables authentication again where earlier runs enabled it without verifying the logins. */
 const revertUnprovenSwitches = async (items, context) => {
     for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
         await (item.isOutdated ? (0,host_users/* endSwitch */.Kt)(host.site, 'forget') : undoSwitch(context, host));
@@ -9900,7 +8462,6 @@ const revertUnprovenSwitches = async (items, context) => {
     }
 };
 const SERVES_WITHOUT_LOGIN = "its JSON gateway serves a client that has not logged in, because the name (CN) in the member's certificate is a user (docs/authentication.md)";
-/** Tries all logins on these members. Throws Failure if one does not work as declared. */
 const requireLogins = async (hosts, context) => {
     const { credentials, desired, observed, signal } = context;
     const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join('\n');
@@ -9933,15 +8494,10 @@ const requireLogins = async (hosts, context) => {
     }
     const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ');
     for (const { where, what } of lending)
-        context.warn(`${where}: ${what}`);
+        context.warn((0,member_sentence/* ofMember */.mB)(where, what));
     const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : '';
     context.say(`logins and permissions are as declared on ${(0,src_text/* count */.U9)(hosts.length, 'member')}: ${who}${but}`);
 };
-/**
- * Verifies the logins and then, if this step has enabled authentication, confirms that change. A failure
- * undoes the change. Authentication that was enabled before stays enabled: disabling it would open the
- * cluster to everybody.
- */
 const verifyLogins = async (items, context) => {
     const { plan, observed, hosts } = context;
     const hostsIn = (names) => hosts.filter(({ member }) => names.includes(member.name));
@@ -9961,10 +8517,6 @@ const verifyLogins = async (items, context) => {
     ];
     await Promise.all(hostsIn(noted).map(({ site }) => (0,files/* removeUsersNote */.Br)(site)));
 };
-/**
- * Ends the timer that would disable authentication, once the logins are verified. Throws Failure if the timer
- * has fired, or cannot be reached.
- */
 const confirmSwitch = async (context, host) => {
     const isInTime = await (0,host_users/* endSwitch */.Kt)(despiteCancel(context, host).site, 'confirm').catch((error) => {
         throw (0,apply_context/* withState */.Q2)(error, 'all logins work, but the timer may still disable authentication');
@@ -10007,12 +8559,7 @@ const confirmSwitch = async (context, host) => {
 
 
 
-/** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
 const CLEANUP_AFTER_CANCEL_MS = 1200;
-/**
- * Runs work that stages files on hosts. If the work fails or is cancelled, removes the staged files, which
- * may include a new key, and rethrows the error.
- */
 const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
     try {
         return await work();
@@ -10031,7 +8578,6 @@ const AROUND_TURNS = {
     verify,
     'forget-turns': forgetTurns,
 };
-/** The executor of each stage of each operation. All throw a Failure that names the state of the hosts. */
 const EXECUTORS = {
     deploy: {
         'restore-cancel': cancelRestore,
@@ -10103,27 +8649,24 @@ const EXECUTORS = {
     'restore-keys': { 'write-keys': writeKeys, verify },
     destroy: { 'shut-down': shutDownMembers, dispose: disposeOfAllData },
 };
-/**
- * Removes what a dead run has left on the hosts: staged and temporary files, and new data for a restore that
- * never began. These may hold a key or a snapshot. No member uses them, so the removal does not count as a
- * change. Errors are ignored: the next run tries again.
- */
 const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
     const isRestoring = observed.hosts.some(({ restoring }) => restoring);
     await Promise.allSettled(cleanupSites.flatMap((site) => {
-        const { abandoned, hasNewData } = observed.hosts.find(({ member }) => member === site.member) ?? {};
+        const host = observed.hosts.find(({ member }) => member === site.member);
+        // A step that moves a member has the new layout, but the leftovers may be in the old one.
+        const layouts = [site.layout, ...(host?.destination && host.adopted ? [host.adopted.layout] : [])];
+        const removeFiles = async () => {
+            await (0,roll/* clearStaged */.Qf)(site).catch(() => { });
+            for (const layout of layouts)
+                await (0,temporary/* removeTemporary */.c)({ ...site, layout }, desired.snapshot.dir);
+        };
         return [
-            ...(abandoned ? [(0,roll/* clearStaged */.Qf)(site), removeTemporary(site, desired.snapshot.dir)] : []),
-            ...(hasNewData && !isRestoring ? [(0,restore/* discardUnrecordedData */.MO)(site)] : []),
+            ...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
+            ...(host?.hasNewData && !isRestoring ? [(0,restore/* discardUnrecordedData */.MO)(site)] : []),
         ];
     }));
 };
 const STARTS_MEMBERS = ['deploy', 'restart', 'reboot', 'restore'];
-/**
- * Carries out the stages in their operation's order, then starts the units that were stopped with etcd, and
- * records which files the members have loaded. Marks the run as changed before a stage that touches a member.
- * Throws Failure if a stage fails.
- */
 const carryOut = async (operation, stages, context) => {
     // The chapters below let only the stages of this operation through.
     const executors = EXECUTORS[operation];
@@ -10142,10 +8685,6 @@ const carryOut = async (operation, stages, context) => {
     if (STARTS_MEMBERS.includes(operation))
         await recordWhatMembersLoaded(stages, context);
 };
-/**
- * Carries out the planned stages of one chapter (stages that share a log group), in parallel if the chapter
- * says so. If they stage files on the hosts and fail, those files are removed.
- */
 const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
     const work = async () => {
         if (parallel)
@@ -10169,10 +8708,6 @@ var make_plan = __webpack_require__(80358);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 
 
-/**
- * Returns a function that gives each engine of a step access to the marker files. They share what is known
- * about the files, because the hosts are not observed again in between.
- */
 const sshTurnMarkers = ({ desired, observed, sites }) => {
     const unfinished = new Map((0,unfinished_turns/* recordedTurns */.d)(observed).map((turn) => [turn.member, turn]));
     const put = (turn, marker) => {
@@ -10182,7 +8717,6 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
         const services = new Set([site.layout.serviceName, former ?? site.layout.serviceName]);
         return (0,turn_marker/* putTurnMarker */.TK)(site, [...services].map((service) => (0,turn_marker/* turnMarkerPath */.$O)(service, turn)), marker);
     };
-    /** Returns a host that stays in the cluster and whose member answers, or else any that stays. */
     const hostThatStays = (leaving) => {
         const staying = desired.members.map(({ name }) => name).filter((name) => name !== leaving);
         const answers = (name) => observed.cluster?.statuses?.some(({ member }) => member === name);
@@ -10218,10 +8752,6 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 ;// CONCATENATED MODULE: ./src/report/turn.ts
 
 
-/**
- * Returns the line for a turn, such as "etcd-2: stopped at 02:18:31 UTC, healthy again at 02:18:33 UTC (after
- * 1.8 s); longest write gap 321 ms". Returns undefined if the turn ended before the member was touched.
- */
 const turnLine = (turn) => {
     const timeline = {
         span: (phase) => turn.spans.find((span) => span.phase === phase),
@@ -10233,7 +8763,6 @@ const turnLine = (turn) => {
     const gap = turn.gapMs === undefined ? '' : `; longest write gap ${(0,format/* formatDuration */.a3)(turn.gapMs)}`;
     return `${turn.member}: ${events.join(', ')}${gap}`;
 };
-/** Returns what was done to the member. A step counts as done only if the phase after it was reached. */
 const changeClauses = (turn, timeline) => {
     const { span, at } = timeline;
     const [restart, defragment, remove, move] = ['restart', 'defragment', 'remove', 'move'].map(span);
@@ -10268,7 +8797,6 @@ const changeClauses = (turn, timeline) => {
     return joinClauses(timeline);
 };
 const since = ({ from }, ms) => `(after ${(0,format/* formatDuration */.a3)(ms - from)})`;
-/** Says when a member that `outage` took out of service was first seen healthy, and if that did not last. */
 const recoveryClauses = ({ span, at }, outage) => {
     const soak = span('soak');
     if (soak === undefined)
@@ -10319,7 +8847,6 @@ var run_run = __webpack_require__(19240);
 
 
 
-/** The canary's key, which expires with its lease. Writes use one endpoint until it fails, then the next. */
 class LeasedKey {
     #options;
     #key = `etcd-deploy/canary/${(0,external_node_crypto_.randomBytes)(8).toString('hex')}`;
@@ -10331,7 +8858,6 @@ class LeasedKey {
     constructor(options) {
         this.#options = options;
     }
-    /** Gets the first lease and makes the first write. Returns each endpoint's error if all of them fail. */
     async begin() {
         const { endpoints, tryMs } = this.#options;
         const reasons = [];
@@ -10348,13 +8874,11 @@ class LeasedKey {
         }
         return reasons;
     }
-    /** Requests a new lease in the background once a third of the current one has passed. Never fails. */
     renewWhenDue() {
         const dueMs = (this.#options.leaseSeconds * 1000) / 3;
         if (performance.now() - this.#renewedAt > dueMs)
             this.#renew().catch(() => { });
     }
-    /** Writes the key, and returns whether any endpoint acknowledged the write. */
     async write() {
         const { endpoints, tryMs, isOver } = this.#options;
         for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
@@ -10375,11 +8899,9 @@ class LeasedKey {
         }
         return false;
     }
-    /** Waits for a lease that is being granted, so that `remove` can revoke it. */
     settled() {
         return Promise.allSettled([this.#renewing]);
     }
-    /** Removes the key and closes all connections. Never rejects, and takes a few seconds at most. */
     async remove() {
         const { endpoints, tryMs } = this.#options;
         await (0,abort/* waitAtMost */._R)(this.#revokeLeases(), endpoints.length * tryMs);
@@ -10394,7 +8916,6 @@ class LeasedKey {
         this.#failovers++;
         this.#renewing = undefined;
     }
-    /** Gets a new lease for the next write, unless one is already being granted. */
     #renew() {
         if (this.#renewing)
             return this.#renewing;
@@ -10411,7 +8932,6 @@ class LeasedKey {
         this.#renewing = granting;
         return granting;
     }
-    /** Writes the key with the newest lease, then revokes the older leases, which no longer hold it. */
     async #put() {
         const lease = this.#leases.at(-1) ?? '';
         await (0,abort/* rejectIfLate */.fF)(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs);
@@ -10421,7 +8941,6 @@ class LeasedKey {
                 .catch(() => { });
         }
     }
-    /** Revokes every lease through any endpoint that works, which deletes the key. */
     async #revokeLeases() {
         const { endpoints, tryMs } = this.#options;
         for (const lease of this.#leases.splice(0)) {
@@ -10446,32 +8965,14 @@ const withAcknowledgedWrite = (gaps, now) => ({
     turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
 });
 const withFailedWrite = (gaps) => ({ ...gaps, failed: gaps.failed + 1 });
-/**
- * Resets the longest write gap that is counted per member, when the work moves on to the next member. A gap
- * that is still open counts for both members.
- */
 const withTurnGapReset = (gaps) => ({ ...gaps, turnMs: 0 });
-/**
- * Returns the longest pause between the canary's writes since the work on the current member began, in
- * milliseconds. It includes the pause that is still open.
- */
 const longestGapInTurn = ({ lastAt, turnMs }, now) => Math.max(turnMs, now - lastAt);
 const writeGapSoFar = ({ lastAt, longestMs, failed }, now) => ({
     longestMs: Math.max(longestMs, now - lastAt),
     failed,
 });
 const EVERY_MS = 25;
-/**
- * Returns the milliseconds between two writes of the canary. With more than three members the interval grows,
- * to keep the load the same: every member stores each write. It does not grow if the inputs limit the pause
- * between writes.
- */
 const canaryInterval = ({ members, roll }) => roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS;
-/**
- * Starts the canary, which writes one leased key in a loop to measure the pauses that a client sees, or
- * returns why it cannot start. It changes the endpoint as soon as a write fails or is slow. Its timer does
- * not keep the process alive. If the process dies, the key expires with its lease.
- */
 const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseSeconds = 60, }) => {
     let stoppedAt;
     const key = new LeasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined });
@@ -10522,20 +9023,13 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 };
 
 ;// CONCATENATED MODULE: ./src/run/context/canary.ts
-/** Starts the canary of a run, in the best way that its cluster allows. */
 
 
 
 
 
-/** etcdctl starts a process on a host for each write, so it writes less often and gets more time. */
 const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 };
 const ETCDCTL_TIMEOUT_MS = 2000;
-/**
- * Starts the canary, which keeps writing a key through every member to measure pauses in writes. `places`
- * adds the old addresses of members that will move. The sessions must survive a cancel, so that the key can
- * be removed. If the canary cannot write, logs why and returns undefined; the run goes on.
- */
 const beginCanary = async (run, sites, tls, places = []) => {
     const members = [...(0,gateway/* memberSites */.$f)({ members: places }, sites), ...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites)];
     if (members.length === 0)
@@ -10600,7 +9094,6 @@ const STEPS = {
     move: 'move',
 };
 const hookStepOf = (act = 'roll') => STEPS[act];
-/** Returns whether the hook is set. Throws Failure if it fails or runs for more than ten minutes. */
 const runMemberHook = async (run, when, member, about) => {
     const { beforeMember, afterMember } = run.inputs.desired.roll;
     const command = when === 'before' ? beforeMember : afterMember;
@@ -10618,7 +9111,6 @@ const runMemberHook = async (run, when, member, about) => {
     return true;
 };
 const installedVersion = ({ hosts }, name) => hosts.find(({ member }) => member === name)?.binaries.etcd?.version;
-/** Returns the values of `ETCD_DEPLOY_STEP` and `ETCD_DEPLOY_VERSION` for a member's turn. */
 const turnVariables = (name, { observed, task, unfinished }) => {
     const planned = task.members.find((member) => member.name === name && member.roll);
     // A member that this task does not change finishes an earlier turn, which may be another operation's.
@@ -10636,7 +9128,6 @@ const turnVariables = (name, { observed, task, unfinished }) => {
     };
 };
 const runTurnHook = (run, when, member, turn) => runMemberHook(run, when, member, turnVariables(member.name, turn));
-/** A deploy runs these hooks only to cancel a restore, which leaves each member on its installed release. */
 const runRestoreHook = (run, when, member, observed) => {
     const { operation, release } = run.inputs.desired;
     const version = (operation === 'restore' && release.version) || installedVersion(observed, member.name) || '';
@@ -10647,10 +9138,10 @@ const runRestoreHook = (run, when, member, observed) => {
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/pki/new-ca.ts
 var new_ca = __webpack_require__(9731);
-// EXTERNAL MODULE: ./src/runner/archive.ts + 1 modules
-var archive = __webpack_require__(56286);
 // EXTERNAL MODULE: ./src/run/certificates/issue.ts
 var certificates_issue = __webpack_require__(89201);
+// EXTERNAL MODULE: ./src/run/release-archive.ts
+var release_archive = __webpack_require__(79371);
 ;// CONCATENATED MODULE: ./src/run/context/materials.ts
 
 
@@ -10665,10 +9156,6 @@ var certificates_issue = __webpack_require__(89201);
 
 
 
-/**
- * Has `ca-sign-command` sign all certificates for these stages before they run, because the command can fail
- * unpredictably. Does nothing with `ca-key`, which signs each certificate when it is needed. Throws Failure.
- */
 const signAhead = async (run, stages, context) => {
     const members = (0,planners/* certifiedIn */.p8)(stages);
     if (!run.inputs.issuer || members.length === 0)
@@ -10689,10 +9176,6 @@ const signAhead = async (run, stages, context) => {
         throw reason instanceof src_failure/* Failure */.HR ? reason.withState(state) : reason;
     });
 };
-/**
- * Returns the source of certificates and archives for the hosts. Each is made once, on first use, except the
- * certificate of a temporary etcd, which is new each time.
- */
 const makeMaterials = (run) => {
     const { desired } = run.inputs;
     return {
@@ -10722,17 +9205,9 @@ const certificateFor = (run, member) => {
     const request = (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates });
     return (0,certificates_issue/* issuePair */.w)(run, { holder: { member: member.name }, request });
 };
-/** Returns the verified release archive for a `uname -m` architecture, fetching it if needed. */
 const archiveFor = async (run, machine, version) => {
     const arch = (0,releases_release/* archOfMachine */.J4)(machine);
-    const { path, sha256 } = await (0,archive/* obtainArchive */.CT)({
-        release: { ...run.inputs.desired.release, version },
-        arch,
-        cacheDir: run.place.cacheDir,
-        onProgress: (line) => run.ci.info(line),
-        warn: (message) => run.ci.warning(message),
-        signal: run.signal,
-    });
+    const { path, sha256 } = await (0,release_archive/* obtainRelease */.v)(run, { version, arch });
     return { path, sha256, arch, size: (await (0,external_node_fs_promises_.stat)(path)).size };
 };
 
@@ -10759,7 +9234,6 @@ const archiveFor = async (run, machine, version) => {
 
 
 
-/** The progress text of each phase, shown after the member's name. */
 const PHASE_DESCRIPTIONS = {
     'earlier run': 'confirming or rolling back the change of an earlier run',
     gate: 'checking that all others are healthy before it is stopped',
@@ -10790,11 +9264,6 @@ const PHASE_DESCRIPTIONS = {
     'compare data': "comparing the members' data",
     'whole cluster': 'waiting until the whole cluster is healthy',
 };
-/**
- * Returns a listener that shows the engine's progress in the log and records it for the report. It logs one
- * line when a member's turn is over. `turns` ends the last turn, and returns the longest pause in writes
- * during the work on each member.
- */
 const rollListener = (run, canary, task) => {
     let doing = '';
     let turn = '';
@@ -10868,19 +9337,9 @@ const rollListener = (run, canary, task) => {
         },
     };
 };
-/** Time between two observations of the cluster, in milliseconds. */
 const context_POLL_MS = 100;
-/** The part of the 6 s after a cancel that the current member gets before it is reverted. */
 const CANCEL_GRACE_MS = 3000;
-/**
- * The limit for stopping the canary after a cancel. An unresponsive host must not use up the time for
- * reporting.
- */
 const CANARY_STOP_MS = 1200;
-/**
- * Runs an engine on the real hosts, with the user's member hooks, and records its progress. The canary
- * measures writes unless it is off, there is no quorum, or a database is nearly full. Throws RollFailure.
- */
 const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], }, task, engine, rules = ROLL_RULES) => {
     const { desired } = run.inputs;
     const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
@@ -10932,10 +9391,6 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
         await stopCanary(run, canary, recorder);
     }
 };
-/**
- * Stops the canary, the client that keeps writing during a change. Ends the last member's turn. Logs the
- * longest gap between writes and the failed writes, and adds both to the run's report.
- */
 const stopCanary = async (run, canary, { turns }) => {
     if (!canary)
         return void turns();
@@ -10965,7 +9420,6 @@ const rollPolicy = ({ inputs: { desired }, signal }) => ({
     hasBeforeHook: desired.roll.beforeMember !== '',
     hasAfterHook: desired.roll.afterMember !== '',
 });
-/** Throws Error for a plan that writes no units. */
 const plannedUnit = ({ units }, { name }) => {
     const unit = units.find(({ member }) => member === name);
     if (unit === undefined)
@@ -10989,7 +9443,6 @@ const createStageContext = ({ ci, progress, place, inputs, live, signal, started
         progress.begunStages = [...(progress.begunStages ?? []), stage];
     },
 });
-/** Builds the context for the stages of a plan that was made from an observation of the hosts. */
 const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, untouched: unchangedState }) => {
     const { progress, inputs } = run;
     // The observed process says nothing about a member that this step has restarted or set up again.
@@ -11045,8 +9498,8 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
     };
 };
 
-// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
-var decide = __webpack_require__(32384);
+// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 2 modules
+var decide = __webpack_require__(66394);
 // EXTERNAL MODULE: ./src/cluster/data/old-data.ts
 var old_data = __webpack_require__(23703);
 ;// CONCATENATED MODULE: ./src/observe/old-data.ts
@@ -11054,10 +9507,6 @@ var old_data = __webpack_require__(23703);
 
 
 
-/**
- * Lists the data directories that a service has set aside on one host, each with its time, size, cluster ID
- * and revision. Needs no etcd binary. Throws Failure.
- */
 const oldDataOn = async (session, ...where) => {
     const folders = (await listOldFolders(session, ...where)).filter(({ path }) => (0,old_data/* timeSetAside */.ei)(path) !== '');
     const endingOf = ({ path }) => path.slice((0,old_data/* formerPath */.n2)(path).length);
@@ -11077,16 +9526,7 @@ const oldDataOn = async (session, ...where) => {
         };
     });
 };
-/**
- * Decodes the revision from a key in etcd's database file: eight bytes, then `_` (etcd
- * server/storage/mvcc/revision.go). Returns 1, the revision of an empty store, for any other key.
- */
 const revisionOfDatabaseKey = (key) => key?.[0] === 0 && key.toString('latin1', 8, 9) === '_' ? key.readBigUInt64BE(0) : 1n;
-/**
- * Returns the last revision and the applied raft index of a database that was set aside; both are empty if it
- * is unreadable. The revision of its last compaction counts too, because that may have removed the rows of
- * the last revisions.
- */
 const revisionAndIndexOf = ({ pages, lastKeys }) => {
     const bucket = (0,database/* readDatabase */.SY)(pages);
     const meta = bucket('meta');
@@ -11108,20 +9548,10 @@ var identity = __webpack_require__(46754);
 // EXTERNAL MODULE: ./src/plan/stages/planned-work.ts
 var planned_work = __webpack_require__(32459);
 ;// CONCATENATED MODULE: ./src/plan/state/outdated-rows.ts
-/**
- * Matches the member list in a database or snapshot with hosts that have lost their data. Such a list may
- * have a member at a former peer URL and without its name, because etcd 3.5.1 to 3.5.19 never updates a
- * member's row (etcd issue 19557), and later patches keep it.
- */
 
 
 const peerAddressesOf = ({ peerUrls }) => peerUrls.map((peerUrl) => (0,cluster_member/* canonicalAddress */.Z5)((0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })));
-/** `knownMembers` puts the ID or the peer address in place of a missing name. */
 const isNameless = (row) => ['', row.id, ...peerAddressesOf(row)].includes(row.name);
-/**
- * Checks whether `row`, one of `rows`, is the member that ran on a host. An address counts only if no other
- * row could be that host's member, because a second member on the host might still have its data.
- */
 const ranOn = ({ member, confirmsName, addresses }, row, rows) => {
     if (confirmsName && row.name === member.name)
         return true;
@@ -11130,12 +9560,7 @@ const ranOn = ({ member, confirmsName, addresses }, row, rows) => {
     const isRival = (other) => other.id !== row.id && (other.name === member.name || isAtHost(other));
     return isNameless(row) && isAtHost(row) && !rows.some(isRival);
 };
-/** Checks whether `gone-members` has the name or the ID of a row. */
 const isGone = (gone, { id, name }) => gone.includes(name) || gone.includes(id);
-/**
- * Advises `gone-members` for a row. That input refuses a name that is in `hosts`, so the ID replaces such a
- * name. The record of an interrupted restore has no IDs, so there the listed member needs a new name.
- */
 const goneMembersAdvice = (listed, { id, name }) => {
     const isNameTaken = listed.some((member) => member.name === name);
     const rename = isNameTaken && id === '' ? `give ${name} a new name= in hosts and ` : '';
@@ -11158,26 +9583,14 @@ const goneMembersAdvice = (listed, { id, name }) => {
 
 
 
+
 const CANNOT_DESTROY = 'the cluster cannot be destroyed';
-/** `destroy` queries no etcd, and makes its own observation of the hosts. */
 const NOTHING_OBSERVED = { hosts: [], links: [], cluster: undefined };
-/**
- * Returns a host's `present` etcds plus those that an earlier `destroy` removed. A destroyed etcd is left out
- * if a present one has its service name, which may now run a new cluster.
- */
 const withDestroyed = (present, destroyed) => [
     ...present,
     ...destroyed.filter(({ serviceName }) => !present.some((etcd) => etcd.serviceName === serviceName)),
 ];
-/**
- * Checks for an absolute path other than `/`, without `..`, control characters, or a `$` or `%` that was not
- * expanded.
- */
 const isPlainPath = (path) => /^\/./.test(path) && !/[$%\p{Cc}]|\/\.\.(?:\/|$)/u.test(path);
-/**
- * Returns the service name, directories and advertised URLs of an etcd. Returns a finding if it is not a
- * systemd service, or if its settings do not show which directories hold only its data.
- */
 const serviceAndDirectoriesOf = (member, etcd) => {
     const { serviceName, running, owner } = etcd;
     const settings = (0,found_start/* startSettings */.Y_)(etcd);
@@ -11200,20 +9613,12 @@ const serviceAndDirectoriesOf = (member, etcd) => {
     const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')];
     return { serviceName, dataDir, logDir, peerUrls, clientUrls };
 };
-/**
- * Returns the other etcds of a host that have a member's data directory, each with whether it runs or is
- * enabled. Destroyed ones, and those that run in containers, do not count.
- */
 const etcdsSharingDataDir = (home, etcds) => etcds
     .filter(({ serviceName, running, enabled }) => serviceName !== home.serviceName && (running ?? enabled) !== undefined)
     // A path inside a container is not that of the host.
     .filter(({ running }) => !running?.process.container)
     .filter((etcd) => (etcd.running?.dataDir ?? (0,found_start/* startSettings */.Y_)(etcd)?.dataDir) === home.dataDir)
     .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }));
-/**
- * Plans `destroy` for the members that were found on the hosts, or refuses it. Members with nothing left to
- * stop or remove are skipped.
- */
 const planDestroy = (desired, found) => {
     const { confirm = '', removeData = false } = desired.destroy ?? {};
     const clusterId = clusterIdToDestroy(found, confirm);
@@ -11260,16 +9665,11 @@ const planDestroy = (desired, found) => {
         warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
         notes: [
             ...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
-            ...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => `${name}: ${note}`)),
+            ...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => (0,member_sentence/* ofMember */.mB)(name, note))),
         ],
     };
 };
-/** Joins paths with commas into one line that is safe to print, cut off at about 1000 characters. */
 const listPaths = (paths) => (0,src_text/* visibleLine */.P8)(paths.join(', '), 1000);
-/**
- * Returns the cluster ID in the members' WALs or, once those are set aside, in the marker files of earlier
- * runs; empty if there is none. If there are several IDs, `confirm` is preferred.
- */
 const clusterIdToDestroy = (found, confirm) => {
     const inLogs = found.flatMap(({ clusterId }) => clusterId || []);
     const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ notedClusterId }) => notedClusterId || []);
@@ -11304,10 +9704,6 @@ const sharedDataFindings = (one) => {
         next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
     });
 };
-/**
- * Reports members of the cluster that are neither in `hosts` nor in `gone-members`. Destroying only the
- * others could cost them their quorum.
- */
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
     // Unlike `ranOn`, these URLs also match a named row, and a host whose data has no readable ID.
     const urls = [
@@ -11336,12 +9732,11 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
         next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
     }));
 };
-const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => `${member}: ${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`);
+const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => (0,member_sentence/* ofMember */.mB)(member, `${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`));
 const generalDestroyNotes = (clusterId, confirm) => [
     'snapshots, certificates, releases and the service user stay on the hosts',
     ...(0,plan_findings/* when */.z)(confirm === '', clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`),
 ];
-/** `one` is undefined if the host has no service of the cluster. */
 const destroyNotesForHost = (one, isDeleted) => {
     if (one === undefined)
         return ['no service of this cluster was found, so nothing is changed there'];
@@ -11363,30 +9758,16 @@ const destroyNotesForHost = (one, isDeleted) => {
 
 
 
-/**
- * Returns the directories of a member next to which data may have been set aside. `member/wal` is always
- * included, because a WAL that moves to another disk leaves its original there.
- */
 const foldersWithOldDataBeside = ({ dataDir, logDir, }) => [
     `${dataDir}/member`,
     `${dataDir}/member/wal`,
     ...(0,plan_findings/* when */.z)(logDir !== '', logDir),
 ];
-/**
- * Returns the directories of an etcd next to which data may have been set aside; none if its directories are
- * not known for sure.
- */
 const foldersOfEtcd = (etcd) => {
     // The directories of a container count too, as they often have the same paths on its host.
     const home = serviceAndDirectoriesOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner });
     return 'problem' in home ? [] : foldersWithOldDataBeside(home);
 };
-/**
- * Returns the directories next to which data of the member `own` (undefined if there is none) may have been
- * set aside. `foreign` lists those of the host's other `etcds`, including destroyed ones. On a host without
- * another etcd, the directories from the inputs count too, because older releases of this action did not
- * record where data came from.
- */
 const oldDataPlaces = (layout, own, etcds) => {
     const serviceName = own?.serviceName ?? layout.serviceName;
     const isOwn = (etcd) => own !== undefined && etcd.serviceName === serviceName;
@@ -11403,7 +9784,6 @@ var places = __webpack_require__(75480);
 // EXTERNAL MODULE: ./src/run/locate/search.ts
 var search = __webpack_require__(47434);
 ;// CONCATENATED MODULE: ./src/run/locate/old-data.ts
-/** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
 
 
 
@@ -11412,10 +9792,6 @@ var search = __webpack_require__(47434);
 
 
 
-/**
- * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first.
- * `folders` are further data directories to search next to. Warns of hosts that cannot be read.
- */
 const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, startedAt }, sessions, folders = []) => {
     const warn = (error) => {
         signal.throwIfAborted();
@@ -11453,10 +9829,6 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
         now: startedAt.toISOString(),
     };
 };
-/**
- * Returns `found` with the layout of `asked`, except for the service name. Old data may lie next to the
- * directories in `asked`, even if the cluster has moved away from them.
- */
 const withGivenDirectories = (found, asked) => ({
     ...found,
     layout: { ...asked.layout, serviceName: found.layout.serviceName },
@@ -11464,8 +9836,8 @@ const withGivenDirectories = (found, asked) => ({
 
 // EXTERNAL MODULE: ./src/run/observation.ts
 var observation = __webpack_require__(14975);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 3 modules
-var run_sessions = __webpack_require__(2375);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
+var run_sessions = __webpack_require__(62853);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:os"
@@ -11487,7 +9859,6 @@ var alarms = __webpack_require__(86439);
 // EXTERNAL MODULE: ./src/plan/stages/change.ts
 var change = __webpack_require__(58699);
 ;// CONCATENATED MODULE: ./src/plan/data/backup-endpoints.ts
-/** Plans a backup from `endpoints`, which knows the members only by their answers and has no host. */
 
 
 
@@ -11499,7 +9870,6 @@ var change = __webpack_require__(58699);
 
 
 
-/** Sums up the answers of the endpoints. `clusterId` is the expected one, or empty. */
 const seenAtEndpoints = (answers, clusterId) => {
     const judged = (0,evaluate/* judgeClusterHealth */.or)(answers, { members: undefined, maxLatencyMs: undefined, clusterId });
     const endpoints = judged.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }));
@@ -11516,20 +9886,11 @@ const seenAtEndpoints = (answers, clusterId) => {
         cluster: { clusterId: judged.clusterId, members, statuses, ...(alarms && { alarms }) },
     };
 };
-/**
- * Returns the endpoints that can give a snapshot: voters that have just served a linearizable read, and so
- * hold every committed write. If the members' data differs, only those of the majority.
- */
 const endpointsWithData = ({ verdict, cluster }) => {
     const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
     return verdict.endpoints.filter(({ name, down, version, isLearner }) => !down && version !== '' && !isLearner && (agreeing?.includes(name) ?? true));
 };
-/** Picks the endpoint that gives the snapshot: a follower, else the leader. Undefined if none can. */
 const sourceEndpoint = (seen) => (0,change/* followerFirst */.dj)(endpointsWithData(seen).map((one) => ({ ...one, leads: one.isLeader })));
-/**
- * Plans a snapshot that goes straight to `folder` on the runner. Neither an endpoint that is down nor NOSPACE
- * blocks it. Several clusters do, as do CORRUPT, a missing role, and different data without a majority.
- */
 const planBackupFromEndpoints = (seen, folder) => {
     const { verdict, cluster, source: compared } = seen;
     const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
@@ -11563,7 +9924,6 @@ const planBackupFromEndpoints = (seen, folder) => {
         ...(warnings.length > 0 && { warnings }),
     };
 };
-/** Reports what keeps these endpoints from giving a snapshot. Without a source, that is every problem. */
 const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
     const finding = (kind, problem, next = '') => ({
         kind,
@@ -11591,14 +9951,9 @@ const endpointFindings = ({ verdict, cluster, denial }, hasSource) => {
 };
 
 ;// CONCATENATED MODULE: ./src/runner/unpack-errors.ts
-/**
- * Explains why a snapshot could not be decrypted or unpacked. Only errors that are known to mean damage are
- * reported as damage: a false report could make someone discard their only backup.
- */
 
 
 const ZLIB_DAMAGE = ['Z_DATA_ERROR', 'Z_BUF_ERROR'];
-/** These libraries have no error types, so their messages are matched. */
 const DAMAGE = {
     age: /^(?:invalid (?:tag|header|stanza|non-ASCII|ciphertext)|final chunk is empty|stream ended)/,
     tar: /^(?:Unexpected end of data|Invalid tar header\. Maybe)/,
@@ -11607,12 +9962,10 @@ const DAMAGE = {
     xz: /error code [78]$/,
     zstd: /^(?:invalid (?:zstd data|block type)|FSE accuracy|match distance|unexpected EOF)/,
 };
-/** XZ_MEMLIMIT_ERROR and XZ_OPTIONS_ERROR. */
 const XZ_LIMITS = new Map([
     ['get_next_output failed with error code 4', 'its dictionary is larger than 64 MiB'],
     ['get_next_output failed with error code 6', 'its filter or integrity check is not supported'],
 ]);
-/** Returns the reason and the advice for an error that was thrown while one layer of a file was read. */
 const explainUnpackError = (packing, error) => {
     const failed = `it cannot be ${packing === 'age' ? 'decrypted' : `unpacked as ${packing}`}`;
     const byHand = packing === 'age' ? 'decrypt it first with age --decrypt' : snapshot_file/* UNPACK */.P4;
@@ -11633,7 +9986,6 @@ var web_ = __webpack_require__(37830);
 // EXTERNAL MODULE: external "node:zlib"
 var external_node_zlib_ = __webpack_require__(38522);
 ;// CONCATENATED MODULE: ./src/runner/zstd-frames.ts
-/** Finds the frame headers in a zstd stream without decompressing it (RFC 8878, section 3.1). */
 const MAGIC = 0xfd2fb528;
 const SKIPPABLE_MAGIC = 0x184d2a50;
 const [SINGLE_SEGMENT, HAS_CHECKSUM] = [0x20, 0x04];
@@ -11676,10 +10028,6 @@ function* readFrames(onFrame) {
             return;
     }
 }
-/**
- * Returns a function that takes the chunks of a stream in order, and calls `onFrame` as soon as a header is
- * complete. It stops at data that is not a frame, which the decoder reports.
- */
 const zstdFrameScanner = (onFrame) => {
     const parser = readFrames(onFrame);
     let request = parser.next();
@@ -11700,10 +10048,6 @@ const zstdFrameScanner = (onFrame) => {
 };
 
 ;// CONCATENATED MODULE: ./src/runner/unpack.ts
-/**
- * The formats in which people keep snapshots: compression and archives. All are read as streams, so nothing
- * is written to the runner's disk, and memory does not grow with the file. Libraries load at their first use.
- */
 
 
 
@@ -11711,7 +10055,6 @@ const zstdFrameScanner = (onFrame) => {
 
 
 
-/** The error for content that is whole, but not supported. */
 class Unsupported extends Error {
     problem;
     constructor(problem) {
@@ -11721,10 +10064,6 @@ class Unsupported extends Error {
 }
 const CHUNK_BYTES = 256 * 1024;
 const MIB = 1024 * 1024;
-/**
- * Returns content that passes the bytes of `outer` through `decode` each time it is read. The stream of
- * `outer` is closed however the reading ends.
- */
 const decodedContent = (outer, decode, name = outer.name) => ({
     name,
     async *read() {
@@ -11751,9 +10090,7 @@ const zlibDecompressor = (create) => async function* (source) {
     // The reader gets every error, so the callback has nothing to do.
     yield* (0,external_node_stream_.pipeline)(source, transform, () => undefined);
 };
-/** The footer of an xz stream, followed by the header of another. */
 const XZ_BOUNDARY = Buffer.from('YZ\xfd7zXZ\0', 'latin1');
-/** The library stops after the first stream, which would make the snapshot look truncated. */
 async function* singleXzStream(source) {
     let previous = new Uint8Array();
     for await (const chunk of source) {
@@ -11777,9 +10114,7 @@ async function* decompressXz(source) {
         await stream.cancel().catch(() => undefined);
     }
 }
-/** Enough for zstd's levels up to 20. The decoder copies its window for every block that it writes. */
 const MAX_ZSTD_WINDOW = 32 * MIB;
-/** A byte of zstd can stand for 32 KiB, and the decoder returns at once all that a piece holds. */
 const ZSTD_PIECE_BYTES = 1024;
 const requireSupportedFrame = ({ windowBytes, needsDictionary }) => {
     if (windowBytes > MAX_ZSTD_WINDOW)
@@ -11803,16 +10138,10 @@ async function* decompressZstd(source) {
     decoder.push(new Uint8Array(), true);
     yield* blocks;
 }
-/** A directory of backups has fewer entries, and an archive with more is not a backup of etcd. */
 const MAX_ENTRIES = 1000;
 const SHOWN_NAMES = 5;
 const tooManyEntriesError = () => new Unsupported({ why: `it is an archive with more than ${MAX_ENTRIES} entries`, next: snapshot_file/* UNPACK */.P4 });
-/** Hidden files, and those that a data directory has beside its database. */
 const NEVER_A_SNAPSHOT = /^(?:\.|[\da-f]{16}-[\da-f]{16}\.(?:snap|wal)$|[01]\.tmp$)/;
-/**
- * Picks the snapshot among the files of an archive, by name and size. Backups of kubespray and RKE have other
- * files beside it. Throws Unsupported unless exactly one file can be the snapshot.
- */
 const snapshotAmong = (all) => {
     const files = all.filter(({ name }) => !NEVER_A_SNAPSHOT.test(external_node_path_.posix.basename(name)));
     const likely = files.filter(({ name, size }) => (0,snapshot_file/* hasDigestBySize */.hr)(size, 4096) || /\.(?:db|age|gz|zst|xz|zip)$/.test(name));
@@ -11826,17 +10155,12 @@ const snapshotAmong = (all) => {
         next: snapshot_file/* UNPACK */.P4,
     });
 };
-/** Yields the entries of a tar archive. Each must be read or resumed before the next one comes. */
 async function* tarEntries(source) {
     const { extract } = await __webpack_require__.e(/* import() */ 118).then(__webpack_require__.t.bind(__webpack_require__, 56118, 19));
     const entries = extract();
     (0,external_node_stream_.pipeline)(external_node_stream_.Readable.from(source), entries, () => undefined);
     yield* entries;
 }
-/**
- * Reads a tar archive once to list its files, and returns the content of the one that is the snapshot. Throws
- * Unsupported if there is not exactly one, or the archive has too many entries.
- */
 const snapshotInTar = async (archive) => {
     const files = [];
     const listing = archive.read();
@@ -11865,7 +10189,6 @@ const snapshotInTar = async (archive) => {
     }
     return decodedContent(archive, readEntry, name);
 };
-/** Yields the bytes from `start` up to `end`, which is not included. */
 async function* byteRange(source, start, end) {
     let at = 0;
     for await (const chunk of source) {
@@ -11875,11 +10198,6 @@ async function* byteRange(source, start, end) {
             return;
     }
 }
-/**
- * Returns the content of the snapshot in a zip archive. Reads the whole archive first, because its list of
- * files is at the end. Throws Unsupported unless exactly one file can be the snapshot, and for too many
- * entries, a password or an unusual compression.
- */
 const snapshotInZip = async (archive) => {
     const { default: yauzl } = await __webpack_require__.e(/* import() */ 663).then(__webpack_require__.t.bind(__webpack_require__, 20663, 19));
     let [size, tail] = [0, Buffer.alloc(0)];
@@ -11924,7 +10242,6 @@ const UNPACKERS = {
 };
 
 ;// CONCATENATED MODULE: ./src/runner/snapshot-file.ts
-/** Reads a snapshot on the runner. It is decrypted and unpacked as a stream, and never written there. */
 
 
 
@@ -11933,17 +10250,12 @@ const UNPACKERS = {
 
 
 
-/** An artifact is a zip, which may hold a tar archive that was compressed and then encrypted. */
 const MAX_LAYERS = 4;
 const unusableSnapshotFailure = (path, problem) => new src_failure/* Failure */.HR({ what: `cannot restore from ${path}`, ...problem });
 const unreadableSnapshotFailure = (path, error) => unusableSnapshotFailure(path, {
     why: (0,src_failure/* errorClause */.Y7)(error),
     next: 'make it readable for the user who runs this',
 });
-/**
- * Returns `path` if it is a file. For a directory, follows its only entry until that is a file, ignoring
- * hidden entries. Throws Failure for no entry or several, a pipe, a device, or a path that cannot be read.
- */
 const findSnapshotFile = async (path) => {
     const fail = (error) => Promise.reject(unreadableSnapshotFailure(path, error));
     const found = await (0,external_node_fs_promises_.stat)(path).catch(fail);
@@ -11962,7 +10274,6 @@ const findSnapshotFile = async (path) => {
         next: 'give the path of one snapshot',
     });
 };
-/** Throws Failure if the file cannot be read, and the signal's reason after an abort. */
 async function* readChunks({ path, signal }) {
     try {
         yield* (0,external_node_fs_.createReadStream)(path, { highWaterMark: CHUNK_BYTES, signal });
@@ -11972,7 +10283,6 @@ async function* readChunks({ path, signal }) {
         throw unreadableSnapshotFailure(path, error);
     }
 }
-/** Reads the first `HEAD_BYTES` bytes of the content, by which its format is recognised. */
 const readLeadingBytes = async ({ read }) => {
     let head = Buffer.alloc(0);
     for await (const chunk of read())
@@ -11980,10 +10290,6 @@ const readLeadingBytes = async ({ read }) => {
             break;
     return head.subarray(0, snapshot_file/* HEAD_BYTES */.Lq);
 };
-/**
- * Returns content that is decrypted while it is read. Throws Unsupported at once if there is no identity, and
- * on reading if none of them matches.
- */
 const decryptWithAge = (content, identities) => {
     const next = 'set snapshot-identity to the identity of a recipient in snapshot-encrypt-to';
     if (identities.length === 0)
@@ -12000,10 +10306,6 @@ const decryptWithAge = (content, identities) => {
         });
     });
 };
-/**
- * Returns what is inside one layer of encryption, compression or archive around a snapshot. Every error
- * except an abort becomes a Failure, also while the result is read.
- */
 const decryptOrUnpackOnce = async (content, packing, file) => {
     const explain = (error) => {
         if (error instanceof src_failure/* Failure */.HR || file.signal.aborted)
@@ -12027,11 +10329,6 @@ const decryptOrUnpackOnce = async (content, packing, file) => {
         throw explain(error);
     }
 };
-/**
- * Decrypts and unpacks a snapshot file, recognising each format by its content, and scans it to its end.
- * Returns the plain content and what the scan has shown; throws Failure if the file cannot be read, decrypted
- * or unpacked.
- */
 const openSnapshotFile = async (file) => {
     let content = { name: file.path, read: () => readChunks(file) };
     for (const layers = [];;) {
@@ -12058,11 +10355,6 @@ var expected_plan = __webpack_require__(12346);
 
 
 
-/**
- * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends
- * on more than `observed`. Throws Failure if the plan is blocked, or is to be carried out while `expect-plan`
- * names another.
- */
 const showPlan = (run, observed, plan) => run.part('Plan', () => {
     const { desired } = run.inputs;
     const target = { ...desired, waypoints: [], isFinal: true };
@@ -12079,7 +10371,6 @@ const showPlan = (run, observed, plan) => run.part('Plan', () => {
 // EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
 ;// CONCATENATED MODULE: ./src/run/backup/from-runner.ts
-/** `backup` with `endpoints`: a member streams its snapshot to the runner, which checks and encrypts it. */
 
 
 
@@ -12109,10 +10400,6 @@ var runner_tools = __webpack_require__(63840);
 
 
 
-/**
- * Plans a backup from `endpoints` and, unless the run only plans, takes it into `snapshot-download`. Logs in
- * to no host. Throws Failure, and leaves no file then.
- */
 const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
     const { mode, snapshot } = run.inputs.desired;
     const readSnapshot = await (0,runner_tools/* findSnapshotReader */.n)(run);
@@ -12125,7 +10412,6 @@ const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, a
         return;
     await run.part('Take the snapshot', () => withNamelessTarget(tools.folder, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
 });
-/** Asks the endpoints for their state, tests the client's role, and compares the data of the source. */
 const observeEndpoints = async ({ inputs: { desired } }, run) => {
     const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] };
     const answers = await (0,health_probe/* probeHealth */.v_)(probe);
@@ -12165,11 +10451,6 @@ const requireSpaceFor = (run, folder, size) => (0,host_snapshot/* requireRunnerS
         next: `free some space in ${run.place.tempDir}`,
     });
 });
-/**
- * Runs `work` with a path for `etcdctl snapshot save`, whose data goes to a file without a name. So the
- * unencrypted snapshot ends with this process, however that ends. etcdctl writes PATH.part and renames it
- * (etcd client/v3/snapshot/v3_snapshot.go), and here that is a link to the open file.
- */
 const withNamelessTarget = async (folder, work) => {
     const path = (0,external_node_path_.join)(folder, 'snapshot.db');
     const file = await (0,external_node_fs_promises_.open)(path, 'wx+', 0o600);
@@ -12182,10 +10463,6 @@ const withNamelessTarget = async (folder, work) => {
         await file.close();
     }
 };
-/**
- * Saves the snapshot of `source`, checks its digest, its structure and its revision, and stores it in
- * `snapshot-download`. Logs and records the result. Throws Failure.
- */
 const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, source: compared }, source) => {
     const { name, endpoint, dbSize, version } = source;
     const fail = (what, why, step = src_failure/* RETRY */.p6) => new src_failure/* Failure */.HR({ what, where: name, why, state: NO_FILE, ...step });
@@ -12257,7 +10534,6 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 };
 const NOT_COMPARED = 'cannot check the snapshot against the data of its member';
 const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)';
-/** Returns the path of the copy in `snapshot-download`. */
 const storeSnapshot = async ({ inputs: { desired }, ci, live, signal }, path, { name, sha256, size }) => {
     const { download, encryptTo } = desired.snapshot;
     const isSealed = encryptTo.length > 0;
@@ -12300,11 +10576,6 @@ var backup_snapshots = __webpack_require__(38941);
 
 
 
-/**
- * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
- * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
- * names another plan.
- */
 const decideBackup = async (asked, run, sites) => {
     const { members, snapshot, ...desired } = run.inputs.desired;
     const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
@@ -12323,10 +10594,6 @@ const decideBackup = async (asked, run, sites) => {
         return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
     });
 };
-/**
- * Compares the data of the backup's source with the others', and returns `observed` with `source`, and with
- * `cluster.divergence` if they differ. Members without a session are queried from the source's host.
- */
 const withSourceCompared = async (run, sites, observed) => {
     const { desired } = run.inputs;
     const { cluster } = observed;
@@ -12350,14 +10617,9 @@ const withSourceCompared = async (run, sites, observed) => {
     const members = (0,backup/* agreeingMajority */.I_)(diverged);
     return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) };
 };
-/** Prints the plan of `backup`, and changes nothing. Throws Failure if the plan is refused. */
 const showBackupPlan = (asked) => asked.inputs.desired.endpoints.length > 0
     ? backupFromRunner(asked)
     : (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites) => void (await decideBackup(asked, run, sites)));
-/**
- * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, it goes
- * straight to the runner. Throws Failure.
- */
 const backup_backup = (asked) => asked.inputs.desired.endpoints.length > 0
     ? backupFromRunner(asked)
     : (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
@@ -12373,10 +10635,6 @@ var report_snapshots = __webpack_require__(59171);
 
 
 
-/**
- * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
- * hosts that can be reached. Changes nothing.
- */
 const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachable */.kB)(run, async (sessions) => {
     const found = await run.part('List the snapshots', () => (0,backup_snapshots/* collectSnapshots */.Iq)(run, (0,backup_snapshots/* startSnapshotLists */.Al)(run, sessions)));
     for (const line of (0,report_snapshots/* snapshotLines */.kR)(found))
@@ -12392,10 +10650,6 @@ var deploy_credentials = __webpack_require__(82759);
 ;// CONCATENATED MODULE: ./src/run/deploy/sandbox.ts
 
 
-/**
- * Runs `work`, and reports the rating of `systemd-analyze security` before and after it, for each member that
- * these stages hand over to a new layout.
- */
 const rateSandboxes = async ({ ci, progress }, stages, sites, work) => {
     const isRated = ({ member }) => (0,stage/* membersInNewLayout */.XL)(stages).includes(member);
     const rated = sites.before.filter(isRated);
@@ -12419,7 +10673,6 @@ const rateSandboxes = async ({ ci, progress }, stages, sites, work) => {
 
 
 
-/** Removes what dead runs have left, and applies a step of `deploy` or `defrag`. Throws Failure. */
 const applyStep = async (run, step) => {
     const { plan, stages, sitesBefore, verify, ...hosts } = step;
     const credentials = await (0,deploy_credentials/* credentialsFor */.O)(run, stages, hosts.untouched);
@@ -12434,7 +10687,6 @@ var unit = __webpack_require__(25427);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/destroy.ts
-/** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 
 
 
@@ -12452,7 +10704,7 @@ var locate_sites = __webpack_require__(33680);
 
 
 
-/** Shows what is left of the cluster and, unless this is a plan, destroys it. Throws Failure. */
+
 const destroy_destroy = (asked) => {
     const { leaving = [], ...given } = asked.inputs.desired;
     const run = (0,run_run/* runFor */.PJ)(asked, { ...given, members: [...given.members, ...leaving] });
@@ -12463,11 +10715,6 @@ const destroy_destroy = (asked) => {
         return given.mode === 'plan' ? work() : (0,run_sessions/* withLocks */.X6)(run, locks, work);
     });
 };
-/**
- * Finds the cluster that the inputs mean, and returns its members' homes; none if the hosts have no etcd. A
- * destroyed cluster counts, so that a repeated run picks no other. Warns of an unused `data-dir`. Throws
- * Failure if the cluster or a home is unclear.
- */
 const findMembersToDestroy = async (run, sessions) => {
     const { desired, givenPlaces } = run.inputs;
     const hosts = await run.part('Find the members', () => Promise.all(sessions.map(async (session, index) => {
@@ -12493,10 +10740,9 @@ const findMembersToDestroy = async (run, sessions) => {
     const homes = found.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) });
     for (const { session, home } of homes)
         if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
-            run.ci.warning(`${session.member}: data-dir is not used, because its service has ${home.dataDir}`);
+            run.ci.warning((0,member_sentence/* ofMember */.mB)(session.member, `data-dir is not used, because its service has ${home.dataDir}`));
     return homes;
 };
-/** Changes nothing. */
 const inspectMemberToDestroy = async ({ session, home, sharers }) => {
     const { unitText, logHead, pages, ...state } = await (0,destroy/* inspectServiceAndData */.v_)(session, home);
     const { clusterId = '', memberId = '' } = (0,wal/* walIdentity */.h8)(logHead) ?? {};
@@ -12512,10 +10758,6 @@ const inspectMemberToDestroy = async ({ session, home, sharers }) => {
         members,
     };
 };
-/**
- * Inspects the members, shows the plan and, unless only that was asked for, destroys the cluster. Records how
- * to undo that or, with `remove-data`, which old data is left. Throws Failure.
- */
 const planAndDestroy = async (run, homes, opened) => {
     const { desired } = run.inputs;
     const found = await run.part('Inspect the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)));
@@ -12545,14 +10787,8 @@ var vital_signs = __webpack_require__(77584);
 // EXTERNAL MODULE: external "node:buffer"
 var external_node_buffer_ = __webpack_require__(4573);
 ;// CONCATENATED MODULE: ./src/cluster/keys/key-table.ts
-/**
- * Finds the newest revision of each key among revisions that come in any order, in bounded memory. It keeps
- * a hash of each key. If there are too many, it keeps every second, then every fourth, and so on.
- */
-/** 34 bytes each, so 44 MB. */
 const MAX_SLOTS = 1_300_000;
 const MAX_LOAD = 0.85;
-/** Returns a hash of 53 bits that is never 0 (cyrb53, which is in the public domain). */
 const hashOfKey = (key, seed) => {
     let [a, b] = [0xdeadbeef ^ seed, 0x41c6ce57 ^ seed];
     for (let at = 0; at < key.length; at++) {
@@ -12563,7 +10799,6 @@ const hashOfKey = (key, seed) => {
     b = Math.imul(b ^ (b >>> 16), 2246822507) ^ Math.imul(a ^ (a >>> 13), 3266489909);
     return 2 ** 32 * (b & 0x1fffff) + (a >>> 0) || 1;
 };
-/** Returns an empty table with room for `keys` keys, or for as many as the limit allows. */
 const keyTable = (keys) => {
     const slots = Math.min(MAX_SLOTS, Math.ceil(keys / MAX_LOAD) + 2);
     const [hashes, newest] = [new Float64Array(slots), new Float64Array(slots)];
@@ -12578,7 +10813,6 @@ const keyTable = (keys) => {
             slot = (slot + 1) % slots;
         return slot;
     };
-    /** Drops every second key. It begins at a gap, so that each key that stays can move up to its place. */
     const thinOut = () => {
         oneIn *= 2;
         const gap = hashes.indexOf(0);
@@ -12607,7 +10841,6 @@ const keyTable = (keys) => {
         node: nodes[slot],
     });
     return {
-        /** Counts a revision. Returns what is known of its key now, or undefined if the key is not kept. */
         add: (hash, row) => {
             if (used >= slots * MAX_LOAD)
                 thinOut();
@@ -12634,7 +10867,6 @@ const keyTable = (keys) => {
                 if (hashes[slot] !== 0)
                     visit(tallyAt(slot));
         },
-        /** Returns the number of different leases that the kept keys have. */
         leasesInUse: () => {
             const leased = new Uint32Array(leases.reduce((sum, lease) => sum + Number(lease !== 0), 0));
             let next = 0;
@@ -12643,26 +10875,17 @@ const keyTable = (keys) => {
                     leased[next++] = lease;
             return leased.sort().reduce((sum, lease, at) => sum + Number(lease !== leased[at - 1]), 0);
         },
-        /** 1 as long as every key is kept. */
         oneIn: () => oneIn,
     };
 };
 
 ;// CONCATENATED MODULE: ./src/cluster/keys/prefix-tree.ts
-/** Bytes by prefix, in bounded memory. Keys are in latin1: one character for each byte. */
 const MAX_DEPTH = 6;
 const MAX_PREFIX_LENGTH = 120;
-/** Up to this many prefixes, each is counted from its first key on. */
 const FREE_NODES = 10_000;
-/** An ID has 16 bits. */
 const MAX_NODES = 60_000;
-/** Later prefixes get in by chance, in proportion to their bytes: about this many in a whole database. */
 const LOTS = 4000;
 const KUBERNETES = '/registry/';
-/**
- * Returns the lengths of a key's prefixes, the shortest first. Those of Kubernetes end with the resource,
- * which may follow an API group. A key without directories has its first word as its prefix.
- */
 const prefixLengths = (key) => {
     const lengths = [];
     const separators = key.startsWith('/') ? '/' : '/:|';
@@ -12677,7 +10900,6 @@ const prefixLengths = (key) => {
     const word = /^[/_.]?[A-Z]{1,40}(?:[-_.#]|(?=\d))/i.exec(key);
     return word ? [word[0].length] : [];
 };
-/** Returns an empty tree for a database of about `dbSize` bytes. */
 const prefixTree = (dbSize) => {
     const nodes = [];
     const grow = (prefix) => {
@@ -12686,7 +10908,6 @@ const prefixTree = (dbSize) => {
         return nodes.at(-1);
     };
     const root = grow('');
-    /** Counts a revision, and returns its node. `lot` is a number from 0 to 1 that looks random. */
     const add = (key, bytes, lot) => {
         const mayGrow = nodes.length < (lot * dbSize < bytes * LOTS ? MAX_NODES : FREE_NODES);
         let node = root;
@@ -12718,11 +10939,6 @@ const sumOfRows = (prefix, rows) => ({
     keys: rows.reduce((sum, row) => sum + row.keys, 0),
 });
 const largestFirst = (a, b) => b.bytes - a.bytes || (a.prefix < b.prefix ? -1 : 1);
-/**
- * Chooses the most informative prefixes, the largest first. Each key counts once, for the longest of them
- * that it has. A large prefix is divided if it is only a directory of other prefixes, and one of those stands
- * out. `isEstimate` means that a prefix may lack keys that came before there was room for it.
- */
 const choosePrefixes = (nodes) => {
     const totals = [];
     // A child is younger than its parent.
@@ -12755,20 +10971,13 @@ const choosePrefixes = (nodes) => {
 };
 
 ;// CONCATENATED MODULE: ./src/etcd/storage/key-sizes.ts
-/** Adds up the lines of host/sh/inspect/key-sizes.sh. Memory is bounded, however many there are. */
 
 
 
 const TOP = 10;
 const MAX_SHOWN_BYTES = 200;
-/** A revision takes at least this much of a database: its header, its number, a name and three counters. */
 const MIN_ROW_BYTES = 42;
-/** etcdserverpb.AlarmType. */
 const ALARMS = { 1: 'NOSPACE', 2: 'CORRUPT' };
-/**
- * Returns a key, given in latin1, as one short line of text. Bytes that are not printable stand as `\xNN`,
- * and so does the backslash.
- */
 const printableKey = (key) => {
     const whole = Buffer.from(key, 'latin1');
     const isText = (0,external_node_buffer_.isUtf8)(whole);
@@ -12778,7 +10987,6 @@ const printableKey = (key) => {
     const shown = text.replace(isText ? /[\p{C}\p{Zl}\p{Zp}\\]/gu : /[^ -[\]-~]/g, escaped);
     return whole.length > MAX_SHOWN_BYTES ? `${shown.replace(/\ufffd$/, '')}\u2026` : shown;
 };
-/** Returns a list of the keys with the highest scores. A key that is offered again keeps its higher score. */
 const topKeys = () => {
     const top = [];
     const offer = (hash, key, score, bytes) => {
@@ -12802,7 +11010,6 @@ const emptyReading = (dbSize, roomForKeys) => ({
     counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, cutKeys: 0 },
 });
 const wholeNumber = (text = '') => (Number.isSafeInteger(Number(text)) ? Number(text) : 0);
-/** Every name is decoded here: a buffer for each would be megabytes of garbage a second. */
 const SCRATCH = Buffer.alloc(8192);
 const countRevision = ({ tree, table, rewritten, largest, counts }, words) => {
     const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber);
@@ -12825,10 +11032,6 @@ const countRevision = ({ tree, table, rewritten, largest, counts }, words) => {
     if (key.length < length)
         counts.cutKeys++;
 };
-/**
- * Sets the live keys and bytes of each prefix. With a sample of the keys, a prefix has the same share of them
- * as its sample. Its bytes in all are exact even then.
- */
 const countLiveKeys = (nodes, table) => {
     const samples = nodes.map(() => ({ keys: 0, liveBytes: 0, revisions: 0, bytes: 0 }));
     table.forEach(({ node, liveBytes, revisions, allBytes }) => {
@@ -12890,10 +11093,6 @@ const contentsRead = (reading, isSteady) => {
         estimates: estimates.filter((estimate) => estimate !== false),
     };
 };
-/**
- * Returns a reader for a database of about `dbSize` bytes. `take` gets every line, and `contents` then
- * returns the result, or undefined if the lines did not come to their end. Only tests pass `roomForKeys`.
- */
 const keySizesReader = (dbSize, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
     let reading;
     let end;
@@ -12930,7 +11129,6 @@ var health_host_signals = __webpack_require__(95518);
 // EXTERNAL MODULE: ./src/host/diagnosis.ts
 var diagnosis = __webpack_require__(49795);
 ;// CONCATENATED MODULE: ./src/observe/health/examine.ts
-/** Gathers the figures that `diagnose` shows. It needs neither a leader nor a login to etcd. */
 
 
 
@@ -12954,7 +11152,6 @@ const examinedByMetrics = ({ role, version = '', dbSize = 0, dbSizeInUse = 0, qu
     ...(compactedAgoMs !== undefined && { compactedAgoMs }),
     speed,
 });
-/** Returns what a status says, for a member whose metrics cannot be read. */
 const examinedByStatus = (status) => {
     if (!status.ok) {
         if ((0,status_answers/* authenticationRefusal */.dz)(status.reason))
@@ -12982,9 +11179,7 @@ const examineMember = (member, status, { host, metrics, settings, quota } = {}) 
         ...(settings && { autoCompaction: /[1-9]/.test(retention) ? (0,src_text/* visibleLine */.P8)(`${mode} ${kept}`, 40) : '' }),
     };
 };
-/** Stands in for the size of a database whose member does not tell it: the most that etcd recommends. */
 const LARGE_DATABASE = 8 * 1024 ** 3;
-/** Measures the keys in a member's database. `onRows` hears how many revisions are read. Never rejects. */
 const measureDatabase = async (site, { dbSize = LARGE_DATABASE }, onRows) => {
     const reader = keySizesReader(dbSize);
     let rows = 0;
@@ -13004,10 +11199,9 @@ const measureDatabase = async (site, { dbSize = LARGE_DATABASE }, onRows) => {
 
 // EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
-var host_collector = __webpack_require__(45591);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts
+var host_collector = __webpack_require__(49506);
 ;// CONCATENATED MODULE: ./src/run/health/diagnose.ts
-/** The operation `diagnose`: why a cluster is full or slow. For why a run failed, see why-it-failed.ts. */
 
 
 
@@ -13025,10 +11219,6 @@ var host_collector = __webpack_require__(45591);
 
 
 const WINDOW_MS = 5000;
-/**
- * Runs the guard step, and returns what it could not check. Every member must be of the expected cluster,
- * because the database of any of them may be read. Throws Failure.
- */
 const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
     const { expectClusterId } = desired.health;
     if (expectClusterId === '')
@@ -13048,13 +11238,11 @@ const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
         ? []
         : [`whether this is cluster ${expectClusterId}: no member reports its cluster ID`];
 };
-/** Runs the health check once. Its queries keep the timeouts that they have in `health`. */
 const checkOnce = (run, sites) => {
     const { desired } = run.inputs;
     const withoutWaiting = (0,run_run/* runFor */.PJ)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } });
     return (0,check/* assessHealth */.XH)(withoutWaiting, (0,host_collector/* hostCollector */.k)(run, sites, WINDOW_MS));
 };
-/** Gathers the figures of all members, and finds out whether those that report nothing are down. */
 const examineMembers = async (run, sites, signals) => {
     const examined = run.inputs.desired.members.map((member, index) => sites.some((site) => site.member === member.name)
         ? examineMember(member, signals.answers.endpoints[index].status, signals.members?.[index])
@@ -13066,7 +11254,6 @@ const examineMembers = async (run, sites, signals) => {
         return why === undefined ? one : { ...one, role: 'down', why };
     });
 };
-/** A refused login is not a finding here, because `diagnose` is meant to work without a password. */
 const isRefusedLogin = ({ kind }) => kind === 'authentication';
 const uncheckedOnMembers = (verdict, members) => {
     const refusal = verdict.findings.find(isRefusedLogin);
@@ -13078,14 +11265,11 @@ const uncheckedOnMembers = (verdict, members) => {
             .map(({ name }) => `the timeouts and the compaction of ${name}: its settings could not be read`),
     ];
 };
-/** The list of alarms needs a leader, but a member's status does not. */
 const alarmsSeenByCheck = ({ verdict, signals }) => [
     ...(verdict.alarms ?? []),
     ...(signals.answers?.endpoints ?? []).flatMap(({ status }) => status.ok ? (0,status_alarms/* parseAlarms */.ci)(status.value.errors) : []),
 ].map(({ alarm }) => alarm);
-/** The window is longer than usual if the probe had to wait for a member. */
 const longestWindowMs = ({ members = [] }) => Math.max(WINDOW_MS, ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)));
-/** Whose database is read: best one that is current, and whose host no write has to wait for. */
 const SOURCES = [
     'follower',
     'leader',
@@ -13095,7 +11279,6 @@ const SOURCES = [
     'unknown',
     'down',
 ];
-/** Reads the database of the best member whose host lets it. */
 const readOneDatabase = async (run, sites, members) => {
     const reasons = [];
     const syncMs = ({ speed }) => speed?.logSyncs.window.medianMs ?? 0;
@@ -13119,10 +11302,6 @@ const readOneDatabase = async (run, sites, members) => {
     }
     return { unchecked: [`what fills the database: ${reasons.join('; ') || 'no data directory is known'}`] };
 };
-/**
- * Measures a cluster, and records the diagnosis. It changes nothing and takes no lock. A finding is an
- * answer, so it throws Failure only for an unexpected cluster, or if nothing at all could be measured.
- */
 const diagnose = (asked) => (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites) => {
     const unverified = await guardDiagnosis(run, sites);
     // The database comes second, so that its reading is not in the members' figures.
@@ -13156,10 +11335,9 @@ const diagnose = (asked) => (0,run_sessions/* withLocatedMembers */.uA)(asked, a
 
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
-var for_changes = __webpack_require__(38470);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 2 modules
+var for_changes = __webpack_require__(14634);
 ;// CONCATENATED MODULE: ./src/run/restart.ts
-/** The operations `restart` and `reboot`, and their plans. Each has one step. */
 
 
 
@@ -13175,9 +11353,7 @@ var for_changes = __webpack_require__(38470);
 
 
 
-/** Returns the boot ID of this machine, which its containers share; empty if it is not Linux. */
 const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kernel/random/boot_id', 'utf8').then((text) => text.trim(), () => '');
-/** Completes an observation with the facts that only these operations need. Throws Failure. */
 const withBootFacts = async (operation, { run, sites, observed }) => {
     const own = await ownBootId();
     const boots = sites.map(async (site) => {
@@ -13187,14 +11363,9 @@ const withBootFacts = async (operation, { run, sites, observed }) => {
     });
     return { ...observed, boots: await Promise.all(boots) };
 };
-/**
- * Returns the locks of the other etcds on the hosts. A run on their cluster must not take a member down while
- * a reboot takes another.
- */
 const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w)(observed, { name: session.member }))
     .map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
     .filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
-/** Returns the work of an operation: it plans and, unless only that is asked, does it. Throws Failure. */
 const restartOrReboot = (operation) => (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
     const seen = await observe();
     const { sites, cleanupSites } = seen;
@@ -13233,16 +11404,11 @@ const reboot = restartOrReboot('reboot');
 // EXTERNAL MODULE: ./src/cluster/keys/prefixes.ts
 var keys_prefixes = __webpack_require__(53935);
 ;// CONCATENATED MODULE: ./src/observe/compare-keys.ts
-/** Compares the keys of a snapshot with those of a cluster, and counts the clients that they belong to. */
 
 
 
 
 
-/**
- * Merges the sorted keys of a snapshot and of a cluster. Yields each key once, in order, with its entry on
- * each side that has it.
- */
 async function* pairKeys(savedKeys, liveKeys) {
     const next = async (keys) => (await keys.next()).value;
     let [saved, live] = await Promise.all([next(savedKeys), next(liveKeys)]);
@@ -13263,19 +11429,9 @@ async function* pairKeys(savedKeys, liveKeys) {
         }
     }
 }
-/**
- * Values are compared in databases up to this size. In larger ones a key counts as older if it was written.
- */
 const MAX_COMPARED_BYTES = 32 * 1024 * 1024;
-/**
- * etcd loads the values of a page even if it returns only the keys. A page should cost it about this much.
- */
 const LOADED_BYTES = 32 * 1024 * 1024;
 const keysPerPage = (number, bytes) => Math.min(MAX_PAGE_KEYS, Math.max(FIRST_PAGE_KEYS, Math.ceil((number * LOADED_BYTES) / (bytes + 1))));
-/**
- * Passes each key of a snapshot, and whether it has a lease, to `counter`, which infers the programs that use
- * the cluster. `version` is that of the temporary etcd that serves the snapshot. Throws Failure.
- */
 const countSnapshotClients = async ({ contents, keys }, version, counter) => {
     const maxKeys = keysPerPage(contents.keys, contents.sizeInUseBytes);
     // Since 3.7 etcd takes keys without values from its index, which knows no leases, unless it must sort them
@@ -13300,11 +11456,6 @@ const countSnapshotClients = async ({ contents, keys }, version, counter) => {
             await countPage();
     await countPage();
 };
-/**
- * Counts the keys that restoring a snapshot would delete, bring back or set to an older value. Compares with
- * one member, which needs no quorum; in large databases by each key's revisions instead of its value.
- * `onGone` gets each key that only the cluster has. Never rejects.
- */
 const countRestoreLoss = async ({ contents, keys }, site, access, onGone) => {
     try {
         const cluster = { ...clusterKeys(site, access), isLocal: true };
@@ -13346,10 +11497,6 @@ const newTally = (prefix) => ({
     writes: new Map(),
     hash: (0,external_node_crypto_.createHash)('sha256'),
 });
-/**
- * Compares snapshot and cluster below prefixes that do not overlap. Returns for each prefix, in the order of
- * etcd's keys, how its keys differ and which ones `restore-keys` must write, but no values. Throws Failure.
- */
 const surveyPrefixes = async ({ snapshot, cluster }, prefixes, { overwrite, leases }) => {
     let alive;
     const stateOf = async (saved, live) => {
@@ -13408,7 +11555,6 @@ var unfinished_restore = __webpack_require__(87514);
 
 const REFUSED = 'no keys can be restored';
 const PURPOSE = 'restore keys';
-/** Returns the voters that see a leader, in the order of `hosts`. */
 const writableMembers = (desired, observed) => observed.cluster ? (0,backup/* snapshotSources */.V6)(desired, observed, observed.cluster).map(({ member }) => member) : [];
 const refusalOfWrites = (desired, observed) => {
     const { cluster } = observed;
@@ -13428,10 +11574,6 @@ const refusalOfWrites = (desired, observed) => {
     return (0,blocked/* blockedIfAny */.mV)(REFUSED, findings);
 };
 const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (the snapshots operation lists them)';
-/**
- * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
- * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
- */
 const planRestoreKeys = (desired, observed, surveyed) => {
     const { member, snapshot, questions, surveys } = surveyed;
     const { clusterId = '', members: listed = [] } = observed.cluster ?? {};
@@ -13482,10 +11624,6 @@ const planRestoreKeys = (desired, observed, surveyed) => {
     };
     return (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed);
 };
-/**
- * Checks whether all members in `hosts` are voters that see a leader, and the cluster has no others.
- * `restore-keys` goes on even if not, because keys are needed too urgently to wait.
- */
 const doAllMembersServe = (desired, observed) => {
     const { length } = writableMembers(desired, observed);
     return length === desired.members.length && length === observed.cluster?.members.length;
@@ -13508,9 +11646,7 @@ const emptyPrefixesFinding = (surveys) => ({
     problem: `the snapshot has no key that begins with ${(0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(surveys.map(({ prefix }) => ({ count: 1, names: [(0,keys_keys/* showPrefix */.a0)(prefix)] }))))}`,
     next: 'check the prefix, or set restore-from to a time before the keys were deleted',
 });
-/** The bytes that etcd stores with each key: its revisions, its lease, and the header of its row. */
 const ROW_BYTES = 80;
-/** A database that reaches its quota stops all writes, including those of other clients. */
 const keysOverQuotaFindings = (observed, surveys) => {
     // A value that is slightly larger than a page takes two.
     const need = 2 * surveys.reduce((sum, { bytes, writes }) => sum + bytes + ROW_BYTES * writes.size, 0);
@@ -13526,12 +11662,7 @@ const keysOverQuotaFindings = (observed, surveys) => {
         };
     });
 };
-/** The most lines that a plan has of one kind, however many prefixes there are. */
 const MAX_LINES = 10;
-/**
- * Groups prefixes into the lines of the plan, one each. If there are more than `MAX_LINES`, the last line is
- * for all the rest.
- */
 const groupIntoPlanLines = (surveys) => surveys.slice(0, MAX_LINES).map((survey, at) => (at < MAX_LINES - 1 ? [survey] : surveys.slice(at)));
 const describeKeysToWrite = (line, overwrite) => {
     const total = (state) => line.reduce((sum, survey) => sum + survey[state].count, 0);
@@ -13556,11 +11687,6 @@ const leasedKeyNotes = (surveys) => [
 
 
 
-/**
- * Chooses the binaries that open a snapshot on a member's host for `restore-keys`: the member's own, unless
- * the snapshot is from a later minor release, as after a downgrade. From 3.6 on, etcd refuses such data
- * (server/storage/schema/schema.go, Validate), so a release of that minor is sent to the host.
- */
 const programsToOpen = ({ release }, observed, member, snapshot) => {
     const runs = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
     const isRefused = (0,cluster_version/* compareMinors */.I2)(runs, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runs) > 0;
@@ -13575,12 +11701,7 @@ const programsToOpen = ({ release }, observed, member, snapshot) => {
 
 
 
-/** An upload slower than this many bytes a second counts as stalled. */
 const scratch_MIN_UPLOAD_RATE = 50_000;
-/**
- * Runs `work` with a temporary etcd that has the data of a snapshot. Nothing stays on the host, even if the
- * run dies. Throws Failure, also if the file is damaged or the host lacks space.
- */
 const withScratchMember = async (run, site, { programs, ...snapshot }, work) => {
     const materials = makeMaterials(run);
     const pair = await materials.scratchPair();
@@ -13595,7 +11716,6 @@ const withScratchMember = async (run, site, { programs, ...snapshot }, work) => 
     const release = { ...facts, archive, binDir, version, timeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(facts.size, scratch_MIN_UPLOAD_RATE) };
     return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* toolkitIn */.eN)(folder)));
 };
-/** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
 const installedToolkit = (site) => {
     const toolkit = site.discovery?.toolkit ?? (0,scratch_member/* toolkitIn */.eN)(site.layout.binDir);
     if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '')
@@ -13612,10 +11732,6 @@ const installedToolkit = (site) => {
 
 
 
-/**
- * Bundles a verified snapshot with functions that copy it to hosts and keep backups from deleting it.
- * `holder` is the host that has the snapshot in `snapshot-dir`. Without a `holder`, protecting does nothing.
- */
 const makeSnapshotSource = (snapshot, read, live, holder) => {
     async function* readWithProgress() {
         let bytes = 0;
@@ -13636,7 +11752,6 @@ var choose_snapshot = __webpack_require__(134);
 // EXTERNAL MODULE: ./src/plan/data/old-data.ts
 var data_old_data = __webpack_require__(7886);
 ;// CONCATENATED MODULE: ./src/run/restore/source-on-host.ts
-/** Finds the sources of a restore that are on a host, but not in `snapshot-dir`: old data, and any file. */
 
 
 
@@ -13645,7 +11760,6 @@ var data_old_data = __webpack_require__(7886);
 
 
 
-/** Returns the session of the host that `MEMBER:/path` names, by its member or address. Throws Failure. */
 const namedHost = ({ inputs }, sessions, given) => {
     const name = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(inputs.desired).find(({ address }) => address === given)?.name ?? given;
     const session = sessions.find(({ member }) => member === name);
@@ -13657,10 +11771,6 @@ const namedHost = ({ inputs }, sessions, given) => {
         next: `name one of ${sessions.map(({ member }) => member).join(', ')}`,
     });
 };
-/**
- * Finds data that was set aside by its name or path, and reads its database as a snapshot. Logs the copies on
- * other hosts that it passes over. Throws Failure.
- */
 const findInOldData = async (run, sessions, wanted) => {
     const beside = wanted.folder.startsWith('/') ? [(0,old_data/* formerPath */.n2)(wanted.folder)] : [];
     const { chosen, others } = (0,data_old_data/* chooseOldData */.J)((await findOldData(run, sessions, beside)).found, wanted);
@@ -13672,10 +11782,6 @@ const findInOldData = async (run, sessions, wanted) => {
     const found = { name, member, path, clusterId, revision, time, isOldData: true };
     return { holder, facts: await (0,stored_snapshots/* inspectSnapshot */.XA)(holder, { path, size }), found };
 };
-/**
- * Finds a snapshot file by its absolute path on the hosts, and reads it. Throws Failure if several hosts have
- * one and they differ, or if no host has it, which the run records as an invalid input.
- */
 const findByPath = async ({ progress }, sessions, path) => {
     const reads = sessions.map(async (holder) => {
         const file = await (0,stored_snapshots/* findSnapshotOnHost */.Z0)(holder, path);
@@ -13708,7 +11814,6 @@ const findByPath = async ({ progress }, sessions, path) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/source.ts
-/** Turns `restore-from` into one verified snapshot that can be copied to any host. */
 
 
 
@@ -13724,10 +11829,6 @@ const findByPath = async ({ progress }, sessions, path) => {
 
 
 
-/**
- * Returns the description of a snapshot file that was read. Throws Failure if the file is unusable, or
- * differs from the SHA-256 that was recorded for it, if there is one.
- */
 const requireIntactSnapshot = (found, facts, { allowUnhashed }) => {
     const { name, member, path, release } = found;
     const { sha256, size, digestMatches: hasHash } = facts;
@@ -13750,7 +11851,6 @@ const requireIntactSnapshot = (found, facts, { allowUnhashed }) => {
         ...((0,snapshot_file/* isBigEndianSnapshot */.Ui)(facts) && { isBigEndian: true }),
     };
 };
-/** etcd reports a database with the other byte order as invalid, which would look like damage. */
 const requireSameByteOrder = (snapshot, { machines = [] }) => {
     const why = machines
         .map((machine) => (0,byte_order/* byteOrderMismatch */.h)(snapshot.isBigEndian === true, machine))
@@ -13767,11 +11867,6 @@ const sourceOnRunner = async (run, asked, given) => {
     return makeSnapshotSource(snapshot, read, run.live);
 };
 const peerUrlsInSnapshot = ({ pages }) => (0,database/* knownMembers */.ZR)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
-/**
- * Chooses the wanted snapshot in `snapshot-dir` on all hosts, verifies it, and returns it as the source of a
- * restore. Throws Failure. The operation `restore` also refuses a snapshot that may be of the wrong cluster,
- * unless `restore-from` names it.
- */
 const sourceInSnapshotDir = async (run, asked, sessions, wanted, { clusterId, destroyedId, own }) => {
     const files = (await Promise.all(sessions.map((session) => (0,backup_snapshots/* storedSnapshotsOn */.Cv)(session, wanted.dir)))).flat();
     const holderOf = (file) => sessions.find(({ member }) => member === file.member);
@@ -13790,10 +11885,6 @@ const sourceInSnapshotDir = async (run, asked, sessions, wanted, { clusterId, de
     const snapshot = requireIntactSnapshot(stored, facts, asked);
     return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.live, holder);
 };
-/**
- * Finds and verifies data that was set aside, or a snapshot file at a path on a host, and returns it as the
- * source of a restore. If `member` is given, only that member's host is inspected. Throws Failure.
- */
 const sourceAtHostPath = async (run, asked, sessions, { path, member }) => {
     const only = member === undefined ? undefined : namedHost(run, sessions, member);
     const folder = (0,old_data/* setAsideFolderIn */.G7)(path);
@@ -13810,10 +11901,6 @@ const sourceAtHostPath = async (run, asked, sessions, { path, member }) => {
     const read = () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot);
     return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined);
 };
-/**
- * Runs `open` in a log group of its own, then logs the snapshot that it returns and keeps it for the report.
- * A Failure gets `state` as the state of the hosts.
- */
 const openAndLogSnapshotSource = (run, state, open) => run.part('Check the snapshot', async () => {
     const source = await open().catch((error) => {
         throw (0,apply_context/* withState */.Q2)(error, state);
@@ -13835,20 +11922,12 @@ const warnAboutChosenSnapshot = ({ ci }, { from }, snapshot, clusterId) => {
     if (clusterId !== '' && snapshot.clusterId !== '' && snapshot.clusterId !== clusterId)
         ci.warning(`${name} is from cluster ${snapshot.clusterId}, not from cluster ${clusterId}`);
 };
-/**
- * Warns if `restore-from` is `latest` or a time and some hosts cannot be read. A snapshot stays on one host,
- * so a newer one may be there.
- */
 const warnOfUnreadHosts = (run, { from, gone }, sessions) => {
     const names = run.inputs.desired.members.map(({ name }) => name);
     const unread = [...names.filter((name) => !sessions.some(({ member }) => member === name)), ...gone];
     if (['latest', 'time'].includes(from.kind) && unread.length > 0)
         run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`);
 };
-/**
- * Returns the function that chooses and verifies the snapshot in `restore-from` once the hosts are known. A
- * file on the runner is verified at once, so call this before any connection. Throws Failure.
- */
 const prepareSource = async (run) => {
     const { restore: asked, health, snapshot: policy } = run.inputs.desired;
     if (asked === undefined)
@@ -13890,7 +11969,6 @@ const prepareSource = async (run) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/keys.ts
-/** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
 
 
 
@@ -13910,10 +11988,6 @@ const prepareSource = async (run) => {
 
 
 
-/**
- * Shows the keys of a snapshot that would be written into the running cluster and, unless this is a plan,
- * writes them. Throws Failure.
- */
 const restoreKeys = async (asked) => {
     const choose = await prepareSource(asked);
     return (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
@@ -13935,11 +12009,6 @@ const restoreKeys = async (asked) => {
         });
     });
 };
-/**
- * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
- * host that can query the cluster, and among those the one with the snapshot. Ignores who leads, so that an
- * election does not change the plan's digest.
- */
 const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
     const places = writableMembers(run.inputs.desired, observed).map((member) => ({
         member,
@@ -13948,10 +12017,6 @@ const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
     const equipped = places.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site));
     return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0];
 };
-/**
- * Runs `work` with a temporary etcd that has the snapshot's data on the chosen host. First copies the file to
- * a temporary directory there if it is elsewhere, or is data that was set aside.
- */
 const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
     const { snapshot } = source;
     const programs = programsToOpen(run.inputs.desired, observed, site.member, snapshot);
@@ -13968,11 +12033,6 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
         return open(path);
     });
 };
-/**
- * Compares the snapshot's keys with the cluster's under the prefixes in `restore-keys`. If a line of that
- * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
- * user.
- */
 const compareRequestedKeys = async (stores, asked) => {
     const { keys, unclear = [] } = asked;
     const candidates = (0,keys_prefixes/* prefixesInQuestion */.o)(unclear);
@@ -13982,10 +12042,6 @@ const compareRequestedKeys = async (stores, asked) => {
     const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), asked);
     return { questions, surveys };
 };
-/**
- * Compares the keys of an open snapshot with the cluster's, shows the plan and, unless only that was asked
- * for, writes them. Ends with the final checks if every member serves. Throws Failure.
- */
 const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
     const { desired } = run.inputs;
     const { observed } = hosts;
@@ -14034,7 +12090,6 @@ var access = __webpack_require__(90863);
 // EXTERNAL MODULE: ./src/plan/checks/authentication.ts
 var authentication = __webpack_require__(16905);
 ;// CONCATENATED MODULE: ./src/plan/restore/access.ts
-/** What a whole restore does to etcd's authentication. */
 
 
 
@@ -14056,10 +12111,6 @@ const accountChanges = (noun, now, then) => {
 const SWITCHED_OFF = 'the restore disables authentication, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
     'restore a later snapshot, or deploy with authentication set to true at once';
 const STAYS_ON = 'authentication is on in the snapshot: users, passwords and roles will be those of that time';
-/**
- * Returns warnings on how a restore changes etcd's authentication, users and roles. `old` has the
- * authentication of each old database that could be read.
- */
 const accessWarnings = (old, snapshot) => {
     const now = old.find(({ isOn }) => isOn) ?? old[0];
     const names = (0,keys_keys/* listSample */.no)([...(snapshot.users?.keys() ?? [])].reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu));
@@ -14077,7 +12128,6 @@ const accessWarnings = (old, snapshot) => {
         ...users,
     ];
 };
-/** Checks whether the members' certificates could name one of the snapshot's users. */
 const mayKnowCertificate = ({ desired, observed }, users) => desired.members.some((member) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
@@ -14090,10 +12140,6 @@ const mayKnowCertificate = ({ desired, observed }, users) => desired.members.som
     ];
     return names.some((name) => users?.has(Buffer.from(name).toString('latin1')) ?? true);
 });
-/**
- * Reports a snapshot whose authentication would refuse the action, so that the restore could not check its
- * result. `refusal` is what a temporary etcd with the snapshot has said to `etcd-user`.
- */
 const lockedOutFindings = (situation, { isOn, users }, refusal) => {
     const { etcdUser } = situation.desired;
     const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted);
@@ -14118,19 +12164,13 @@ const leaseEffect = (clients, leases) => leases === 'revoke'
     ? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
     : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`;
 const MAX_SHOWN_SCOPES = 10;
-/**
- * Returns what a restore does to Patroni, with advice on keeping the primary. A pause protects the primary,
- * but ends when the restore replaces the key `config`. Without a leader key all nodes race, and a replica
- * holds back only if it remembers and reaches the primary (patroni/ha.py, is_healthiest_node). Unless etcd
- * serves (`isServing`), Patroni cannot be paused, and its nodes must compare their logs.
- */
 const patroniEffect = ({ patroni }, isServing) => {
     const scopes = (0,keys_keys/* listSample */.no)({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) });
     const advice = isServing
         ? 'To keep the primary, run patronictl pause --wait, stop Patroni on the replicas, and restore with restore-leases: revoke. ' +
             'Once patronictl list shows the leader, start Patroni on the replicas, and run patronictl resume if it is still paused'
         : 'It cannot be paused while etcd has no leader: keep it running on all nodes, and restore with restore-leases: revoke, so that they elect a node with the newest data';
-    return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/backup.md#patroni`;
+    return `Patroni (${scopes}) gets its settings of that time, and fails over to the primary of that time if its leader key comes back. ${advice}; see docs/restore.md#patroni`;
 };
 const clientEffects = (clients, { leases }, isServing) => {
     const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients;
@@ -14138,7 +12178,7 @@ const clientEffects = (clients, { leases }, isServing) => {
     return [
         ...(0,plan_findings/* when */.z)(leased.length > 0, leaseEffect(clients, leases)),
         ...(0,plan_findings/* when */.z)(patroni.length > 0, patroniEffect(clients, isServing)),
-        ...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/backup.md#kubernetes'),
+        ...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes'),
         // It does so when its watch is compacted (apisix/core/config_etcd.lua).
         ...(0,plan_findings/* when */.z)(hasApisix, 'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time'),
         ...(0,plan_findings/* when */.z)(hasOthers || unread !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
@@ -14150,7 +12190,6 @@ const leaseWarnings = (clients, { leases }) => [
 ];
 
 ;// CONCATENATED MODULE: ./src/plan/restore/outsiders.ts
-/** Finds the old members that a restore cannot stop, because their hosts are not in `hosts`. */
 
 
 
@@ -14160,7 +12199,6 @@ const leaseWarnings = (clients, { leases }) => [
 
 
 
-/** Checks whether a member has a peer URL in `hosts`, or its data is on one of those hosts. */
 const isOnHosts = ({ desired, observed }, row) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)) ||
     observed.hosts.some(({ dataOf }) => dataOf?.memberId === row.id);
 const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
@@ -14174,10 +12212,6 @@ const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* staying
     const former = firstUrls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl }));
     return { member, confirmsName, addresses: [...addresses, ...former] };
 });
-/**
- * Returns the old members that are not at a listed host. If no host has a member list, the snapshot's list is
- * used, provided that one of its members was on these hosts.
- */
 const oldMembersNotInHosts = (situation, inSnapshot) => {
     const { cluster, offlineData = [] } = situation.observed;
     const recorded = (0,old_cluster/* begunRestore */.y0)(situation)?.members ?? {};
@@ -14196,10 +12230,6 @@ const oldMembersNotInHosts = (situation, inSnapshot) => {
         ranOnHosts: emptied.some((host) => ranOn(host, row, rows)),
     }));
 };
-/**
- * Reports old members that could go on serving the old data beside the restored cluster. One that does not
- * answer passes if it is in `gone-members`, or last ran on a listed host.
- */
 const outsiderFindings = ({ desired, asked }, found) => found
     .filter((row) => row.answers || !(isGone(asked.gone, row) || row.ranOnHosts))
     .map((row) => {
@@ -14223,10 +12253,6 @@ var peer_names = __webpack_require__(729);
 
 
 
-/**
- * Returns the hosts with units whose peer port admits the names that the restored members will have. Nothing
- * else in a unit changes, because a restore often lacks the `etcd-args` that it was written with.
- */
 const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
     if (layouts)
         return hosts;
@@ -14249,7 +12275,6 @@ const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
 };
 
 ;// CONCATENATED MODULE: ./src/plan/restore/restore.ts
-/** Plans a restore from its start. */
 
 
 
@@ -14277,20 +12302,12 @@ const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
 
 
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
-/**
- * Returns `situation` with `desired` set to the restored cluster's release and token, and the flags that its
- * members keep. A `cluster-token` that is set wins over `token`.
- */
 const withRestoreTarget = (situation, { version, token }) => {
     const [{ observed }, desired] = [situation, (0,networks/* withSourcesKept */.Xh)(situation.desired, situation.observed)];
     const kept = (0,release_and_token/* withKeptFlags */.q6)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
     return { ...situation, desired: { ...kept, release: { ...desired.release, version } } };
 };
 const planRestoredHosts = (situation, now) => withNamesAdmitted(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
-/**
- * Reports the obstacles to a restore that are known before the snapshot is sent anywhere. The first argument
- * comes from `withRestoreTarget`.
- */
 const preflightFindings = (situation, snapshot, now) => {
     const { desired, observed } = situation;
     const risks = (0,release_and_token/* blockNewRisks */.G6)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
@@ -14307,7 +12324,6 @@ const preflightFindings = (situation, snapshot, now) => {
         ...certificateFindings(desired, planRestoredHosts(situation, now)),
     ];
 };
-/** Plans a restore that has passed `preflightFindings`. What `proven` shows may still block it. */
 const planRestore = (situation, proven, now) => {
     const { desired } = situation;
     const { snapshot, contents } = proven;
@@ -14343,10 +12359,6 @@ const planRestore = (situation, proven, now) => {
     };
     return (0,empty_hosts/* blockEmptyHosts */.k)(plan, desired);
 };
-/**
- * Returns the stages and units of a restore as a ready plan without a summary. If members are missing
- * (`isWhole` is false), the restored cluster gets no health check and no backup.
- */
 const readyRestorePlan = ({ desired, observed }, firstStarts, restore, isWhole = true) => {
     const backsUp = isWhole && restore.opening.length > 0 && desired.snapshot.when !== 'never';
     const snapshotOn = backsUp
@@ -14366,7 +12378,6 @@ const readyRestorePlan = ({ desired, observed }, firstStarts, restore, isWhole =
         units: firstStarts.map(({ member, unit }) => ({ member: member.name, settled: unit })),
     };
 };
-/** A snapshot with the alarm NOSPACE is not checked, because its size is known only after compaction. */
 const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
     .filter(({ quota }) => sizeInUseBytes >= quota && !alarms.includes('NOSPACE'))
     .map(({ member, quota }) => ({
@@ -14375,14 +12386,9 @@ const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
     problem: `has a quota of ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}, and the snapshot holds ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeInUseBytes)}`,
     next: 'raise --quota-backend-bytes',
 }));
-/** Returns a clause if a snapshot without keys would replace a cluster that has keys, or may have. */
 const describeLossToEmptySnapshot = (situation, { snapshot, contents, goneKeys }) => contents.keys > 0 || goneKeys === 0 || (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0
     ? undefined
     : `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${(0,src_text/* count */.U9)(goneKeys, 'key')}` : 'all that it has'}`;
-/**
- * Reports a snapshot without keys that `latest` or a time has chosen, if the cluster has keys or may have. A
- * backup may have run after the keys were deleted, so only a named snapshot may empty a cluster.
- */
 const emptySnapshotFindings = (situation, proven) => {
     const problem = ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, proven);
     const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty';
@@ -14434,7 +12440,6 @@ const restoreWarnings = (situation, proven) => {
         ...unlinked.map(({ member }) => `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`),
     ];
 };
-/** Returns the record that all hosts keep of a new restore, still without the digest of its plan. */
 const newRestoreRecord = (situation, { snapshot, contents }, token) => {
     const { members, release } = situation.desired;
     return {
@@ -14453,10 +12458,6 @@ const newRestoreRecord = (situation, { snapshot, contents }, token) => {
         oldRevision: (0,old_cluster/* oldRevision */.hz)(situation, snapshot),
     };
 };
-/**
- * Returns what is needed to undo a restore on a host: the suffix under which its old data is set aside, and
- * whether etcd ran. After an interrupted restore, both come from the host's record of that restore.
- */
 const stateBeforeRestore = (situation, name, { token, now }) => {
     const record = (0,old_cluster/* restoreRecordOn */.xE)(situation, name);
     if (record && ((0,restore_record/* isRestoreUnfinished */.sz)(record) || record.token === token))
@@ -14469,7 +12470,6 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 };
 
 ;// CONCATENATED MODULE: ./src/plan/restore/resume.ts
-/** Resumes a restore that was interrupted after its commit. */
 
 
 
@@ -14477,7 +12477,6 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 
 
 
-/** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
 const planRestOfRestore = (situation, record, now) => {
     const refusal = refusalOfRestore((0,old_cluster/* continuedIdentityFindings */.s5)(situation, record));
     if (refusal)
@@ -14513,7 +12512,6 @@ const planRestOfRestore = (situation, record, now) => {
         ],
     };
 };
-/** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
 const otherInputFindings = (situation, record, closed) => {
     const otherInput = (input, problem) => ({
         kind: 'restore-has-other-inputs',
@@ -14541,20 +12539,12 @@ var digest = __webpack_require__(29453);
 // EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
 ;// CONCATENATED MODULE: ./src/cluster/keys/clients.ts
-/** The clients of a cluster, as the names of their keys show them. */
 
-/** The API server notes its compactions outside its prefix. */
 const clients_KUBERNETES = /^\/registry\/|^compact_rev_key$/;
 const APISIX = /^\/apisix\//;
 const OURS = /^etcd-deploy\//;
-/** The keys of Patroni below NAMESPACE/SCOPE (patroni/dcs/__init__.py, AbstractDCS). */
 const PATRONI = /^(.{1,200}?)\/(?:(initialize|config|leader|failover|history|status|sync|failsafe|optime\/leader)|members\/[^/]+)$/s;
 const MAX_FOLDERS = 10_000;
-/**
- * Returns a collector that tells from key names which programs use a cluster (Kubernetes, APISIX, Patroni,
- * others), and counts leased keys by prefix. Keys may be added in any order, and twice unless marked as
- * leased. Its memory is bounded.
- */
 const clientCounter = () => {
     const found = { hasKubernetes: false, hasApisix: false, hasOthers: false };
     const namesByFolder = new Map();
@@ -14567,7 +12557,6 @@ const clientCounter = () => {
         return true;
     };
     return {
-        /** `isLeased` is for keys of the snapshot, each of which is counted once. */
         add: (key, isLeased = false) => {
             if (OURS.test(key))
                 return;
@@ -14616,11 +12605,6 @@ var stages_bootstrap = __webpack_require__(54533);
 
 
 
-/**
- * Copies the snapshot to the first host, and opens it in a temporary etcd of the release that will run it.
- * Returns its contents, its clients, how its keys differ from the cluster's, and which of its members outside
- * `hosts` still answer. Throws Failure.
- */
 const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy) => {
     const { run, desired } = situation;
     await deliver([copy]);
@@ -14647,10 +12631,6 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
         };
     });
 };
-/**
- * Returns which programs use the cluster, inferred from the names of keys, and which keys the restore would
- * lose or change. Never rejects, because a restore can do without both.
- */
 const readClientsAndKeyLoss = async (situation, scratch) => {
     const counter = clientCounter();
     const [fault, compared] = await Promise.all([
@@ -14659,10 +12639,6 @@ const readClientsAndKeyLoss = async (situation, scratch) => {
     ]);
     return { ...compared, clients: { ...counter.result(), ...fault } };
 };
-/**
- * Compares the snapshot's keys with those of an old member that is active, if there is one. Returns lines on
- * what the restore changes and the number of keys that it loses, and keeps the counts for the report.
- */
 const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) => {
     const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w)(observed, one).service.activeState === 'active');
     if (member === undefined)
@@ -14696,10 +12672,6 @@ const makeRestoreSource = async (situation, { snapshot, contents, deliver, prote
         examine: (bump, folder) => withScratchMember(run, session, { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash }, (scratch) => Promise.resolve(scratch.contents)),
     };
 };
-/**
- * Creates a temporary CA, certificate and key for the first start of restored members, which accept no other
- * client. The certificate is for the user root, who may do everything if etcd's authentication is on.
- */
 const createTrialCredentials = async (run, { members, certificates }) => {
     const [now, key] = [new Date(), 'ecdsa-p256'];
     const ca = await (0,new_ca/* createCa */.x)(now, 'etcd-deploy restore', key);
@@ -14715,10 +12687,6 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/restore.ts
-/**
- * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a scratch member, make
- * the plan, and carry it out.
- */
 
 
 
@@ -14757,7 +12725,6 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 
 
 
-/** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
 const restore_restore = async (asked) => {
     const choose = await prepareSource(asked);
     await (0,observation/* withCluster */.Bq)(asked, async (observe) => {
@@ -14768,10 +12735,6 @@ const restore_restore = async (asked) => {
             : beginRestore(situation, choose);
     });
 };
-/**
- * Adds to an observation the inputs of the restore, and what each host has of earlier restores and old data.
- * If the members cannot be changed, prints a blocked plan and throws Failure.
- */
 const readRestoreSituation = async (observe, settings) => {
     const { inputs: { desired }, progress, } = observe.run;
     const asked = desired.restore;
@@ -14816,7 +12779,6 @@ const unchangedStateOfRestore = ({ traces }) => {
         ? state
         : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`;
 };
-/** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */
 const publishRestorePlan = (situation, plan) => {
     const target = { ...situation.desired, waypoints: [], isFinal: true };
     const digest = (0,decide/* publishPlan */.JL)(situation.run, situation.observed, { plan, target, logLines: [] });
@@ -14831,11 +12793,6 @@ const refuseRestoreOnFindings = (situation, findings) => {
     if (refusal)
         publishRestorePlan(situation, refusal);
 };
-/**
- * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
- * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
- * neither this plan nor the restore in `continued` with the same settings.
- */
 const publishAndCheckApproval = (situation, plan, continued) => situation.run.part('Plan', () => {
     const { run, observed, desired } = situation;
     const { expectPlan } = desired;
@@ -14849,10 +12806,6 @@ const keepRestoreForReport = ({ progress }, record) => {
     const { snapshot, revision } = record;
     progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: (0,restore_record/* lostRevisions */.LY)(record) };
 };
-/**
- * Plans the rest of a committed restore and, unless this is a plan, carries it out. If nothing is left of it,
- * only checks the cluster's health.
- */
 const continueRestore = async (situation, record) => {
     const { run, desired } = situation;
     const { plan } = await publishAndCheckApproval(situation, planRestOfRestore(situation, record, run.startedAt), record);
@@ -14860,10 +12813,6 @@ const continueRestore = async (situation, record) => {
     if (desired.mode === 'do')
         await carryOutRestore(situation, plan, { record });
 };
-/**
- * Chooses and tests the snapshot, shows the plan and, unless only that was asked for, carries out the restore
- * from its start. It also takes over from one that was interrupted before its commit. Throws Failure.
- */
 const beginRestore = async (seen, choose) => {
     const { run, sites } = seen;
     refuseRestoreOnFindings(seen, ownershipFindings(seen));
@@ -14909,15 +12858,7 @@ const factsForSnapshotChoice = (situation) => {
     };
 };
 const isSameRestore = (...records) => new Set(records.map(({ snapshot, members, version, revokesLeases }) => JSON.stringify([snapshot.sha256, members, version, revokesLeases]))).size === 1;
-/**
- * The suffix of the directory for a host's old data contains no member ID if the host has no data to set
- * aside.
- */
 const suffixHasMemberId = (suffix) => !suffix.startsWith('removed-unknown-');
-/**
- * Carries out the stages of a restore. A failure before the commit puts the old cluster back. Ends with the
- * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
- */
 const carryOutRestore = async (situation, plan, given) => {
     const { desired, observed, sites } = situation;
     const { clusterId: expectClusterId, token } = given.record;
@@ -14957,11 +12898,6 @@ const carryOutRestore = async (situation, plan, given) => {
     await end.close();
     await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
-/**
- * Rewords a Failure that came after the commit of a restore: its `state` becomes whether the restored cluster
- * serves or the restore is unfinished. Adds the advice to finish the restore if the Failure has no advice.
- * Returns any other error unchanged.
- */
 const withStateAfterCommit = (error, { progress }) => error instanceof src_failure/* Failure */.HR
     ? error.withFacts({
         state: progress.verdict?.healthy
@@ -14972,7 +12908,7 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
     : error;
 
 ;// CONCATENATED MODULE: ./src/run/executors.ts
-/** Everything that lazy.ts loads together with the executors of stages. */
+/** Everything that load-executors.ts loads together with the executors of stages. */
 
 
 
@@ -14988,4 +12924,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

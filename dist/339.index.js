@@ -46,9 +46,6 @@ var cpw = function (v, t, s, e) {
         v[t++] = v[s++];
     }
 };
-/**
- * Codes for errors generated within this library
- */
 var ZstdErrorCode = {
     InvalidData: 0,
     WindowSizeTooLarge: 1,
@@ -613,15 +610,6 @@ var cct = function (bufs, ol) {
     }
     return buf;
 };
-/**
- * Decompresses Zstandard data
- * @param dat The input data
- * @param buf The output buffer. If unspecified, the function will allocate
- *            exactly enough memory to fit the decompressed data. If your
- *            data has multiple frames and you know the output size, specifying
- *            it will yield better performance.
- * @returns The decompressed data
- */
 function decompress(dat, buf) {
     var bufs = [], nb = +!buf;
     var bt = 0, ol = 0;
@@ -660,25 +648,13 @@ function decompress(dat, buf) {
     }
     return cct(bufs, ol);
 }
-/**
- * Decompressor for Zstandard streamed data
- */
 var Decompress = /*#__PURE__*/ (function () {
-    /**
-     * Creates a Zstandard decompressor
-     * @param ondata The handler for stream data
-     */
     function Decompress(ondata) {
         this.ondata = ondata;
         this.c = [];
         this.l = 0;
         this.z = 0;
     }
-    /**
-     * Pushes data to be decompressed
-     * @param chunk The chunk of data to push
-     * @param final Whether or not this is the last chunk in the stream
-     */
     Decompress.prototype.push = function (chunk, final) {
         if (typeof this.s == 'number') {
             var sub = Math.min(chunk.length, this.s);
@@ -769,4 +745,4 @@ var Decompress = /*#__PURE__*/ (function () {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

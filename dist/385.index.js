@@ -23,7 +23,6 @@ exports.modules = {
 
 
 
-/** A dangling symbolic link also counts as taken. */
 const isTaken = (path) => {
     try {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
@@ -33,7 +32,6 @@ const isTaken = (path) => {
         return false;
     }
 };
-/** Returns the first of `NAME`, `NAME-2`, `NAME-3`, ... that is not in use: by default, as a path. */
 const firstUnused = (name, isUsed = isTaken) => {
     for (let number = 1;; number++) {
         const candidate = number === 1 ? name : `${name}-${number}`;
@@ -41,10 +39,6 @@ const firstUnused = (name, isUsed = isTaken) => {
             return candidate;
     }
 };
-/**
- * Writes all of the files or none, and replaces none but `changed`. A file that already has its text is left
- * alone. Throws Failure.
- */
 const writeNewFiles = (files, changed) => {
     const created = [];
     const create = (path, content, mode) => {
@@ -98,7 +92,7 @@ const writeNewFiles = (files, changed) => {
 
 /***/ }),
 
-/***/ 2644:
+/***/ 87009:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -107,8 +101,6 @@ __webpack_require__.d(__webpack_exports__, {
   init: function() { return /* binding */ init; }
 });
 
-// EXTERNAL MODULE: external "node:path"
-var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
@@ -124,15 +116,25 @@ var wrap = __webpack_require__(85215);
 // EXTERNAL MODULE: ./src/init/dialog.ts
 var init_dialog = __webpack_require__(67024);
 // EXTERNAL MODULE: ./src/init/files.ts
-var files = __webpack_require__(73649);
+var init_files = __webpack_require__(73649);
 // EXTERNAL MODULE: ./src/init/key-notes.ts
 var key_notes = __webpack_require__(61729);
 // EXTERNAL MODULE: ./src/init/log-in.ts
 var log_in = __webpack_require__(17538);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
+// EXTERNAL MODULE: external "node:path"
+var external_node_path_ = __webpack_require__(76760);
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var release = __webpack_require__(20532);
+// EXTERNAL MODULE: ./src/git.ts
+var git = __webpack_require__(71243);
 // EXTERNAL MODULE: ./src/inputs/clusters-file.ts
 var clusters_file = __webpack_require__(62493);
+// EXTERNAL MODULE: ./src/inputs/mirror.ts
+var mirror = __webpack_require__(95754);
+// EXTERNAL MODULE: ./src/inputs/parse.ts
+var parse = __webpack_require__(13718);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
 var inputs_source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/inputs/table.ts
@@ -142,18 +144,12 @@ var external_node_util_ = __webpack_require__(57975);
 // EXTERNAL MODULE: ./src/etcd/settings/yaml.ts
 var yaml = __webpack_require__(90851);
 ;// CONCATENATED MODULE: ./src/init/add-cluster.ts
-/** Adds a cluster to the text of etcd-clusters.yml. Text is only inserted, so all that is there stays. */
 
 
 
 
 
-/** The inputs that are written as lists. Others with several lines, such as digests, are blocks of text. */
 const LISTS = ['hosts', 'etcd-args', 'certificate-sans'];
-/**
- * Returns the text with one more cluster at the end of `clusters`, and that cluster as a run reads it. Throws
- * Failure if the file has problems, or if it would not read back as the same clusters and this one.
- */
 const addCluster = (file, name, values, wave) => {
     const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
         const lines = text.split('\n');
@@ -182,7 +178,6 @@ const meaningOf = ({ name, wave, values }) => ({
     wave,
     texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
 });
-/** Inserts an entry in the style that the file has: block or flow, its indentation and its line ends. */
 const withEntry = (text, name, entry) => {
     const { isMap, isScalar, parseDocument, stringify } = (0,yaml/* yaml */.o)();
     const top = parseDocument(text).contents;
@@ -209,10 +204,6 @@ const withEntry = (text, name, entry) => {
     const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
     return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
 };
-/**
- * Cuts off the blank lines at the end of a text, and the comments there that are indented no further than
- * `column`. Those that are indented further belong to the last cluster.
- */
 const withoutLastRemarks = (text, column) => {
     const lines = text.split(/(?<=\n)/);
     const last = lines.findLastIndex((line) => {
@@ -221,7 +212,6 @@ const withoutLastRemarks = (text, column) => {
     });
     return lines.slice(0, last + 1).join('');
 };
-/** `addition` must have exactly one pair. The inserted text is also valid JSON. */
 const intoFlow = (text, map, addition) => {
     const last = map.items.at(-1);
     const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
@@ -229,16 +219,7 @@ const intoFlow = (text, map, addition) => {
 };
 
 ;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
-/**
- * The shell steps of the generated workflows, as YAML. script/generate also inserts them into the examples.
- * Text from hosts and pull requests reaches these scripts only through environment variables.
- */
-/** The directory that holds the result of merging a pull request. */
 const PROPOSED = 'proposed';
-/**
- * GitHub computes refs/pull/N/merge in the background, so under pull_request_target it can be stale or
- * missing. Hooks are disabled because a reused runner may have a core.hooksPath inside the work tree.
- */
 const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
   id: merge
   shell: bash
@@ -246,6 +227,7 @@ const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
     HEAD_SHA: \${{ github.event.pull_request.head.sha }}
     GIT_LFS_SKIP_SMUDGE: '1'
   run: |
+    trap 'rm -rf ${PROPOSED}' ERR
     git worktree add --force --detach ${PROPOSED}
     git -C ${PROPOSED} -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \\
       merge --no-commit --no-ff "$HEAD_SHA"`;
@@ -254,147 +236,51 @@ const REFUSE_RERUN_STEP = `- name: Refuse a re-run
   run: |
     echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
     exit 1`;
-const API_ENV = `GH_TOKEN: \${{ github.token }}
-    API: \${{ github.api_url }}/repos/\${{ github.repository }}`;
-const RUN_URL = '${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}';
-/** Anyone can quote a marker, so it only counts at the very start of a text that a workflow wrote. */
-const SELECT_OWN = '.[] | select(.user.login == "github-actions[bot]" and (.body // "" | startswith(env.MARKER)))';
-const planMarker = (cluster) => `'<!-- etcd ${cluster} plan:'`;
-/** The action escapes `plan-markdown`, and keeps it below GitHub's size limit for comments. */
-const planCommentStep = (cluster) => `- name: Post or update the plan comment
-  if: always()
-  shell: bash
+const heartbeatStep = (secret) => `- run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
   env:
-    ${API_ENV}
-    RUN_URL: ${RUN_URL}
-    MARKER: ${planMarker(cluster)}
-    NUMBER: \${{ github.event.pull_request.number }}
-    HEAD_SHA: \${{ github.event.pull_request.head.sha }}
-    MERGE: \${{ steps.merge.outcome }}
-    PLAN: \${{ steps.etcd.outputs.plan-markdown }}
-    DIGEST: \${{ steps.etcd.outputs.plan-digest }}
-  run: |
-    [ "$MERGE" != failure ] || PLAN='**No plan:** the merge failed. Resolve any conflicts, and push again.'
-    body=$(printf '%s\\n\\n' "$MARKER $HEAD_SHA $DIGEST -->" "Cluster **${cluster}** after merging $HEAD_SHA ([log]($RUN_URL)):" \\
-      "\${PLAN:-**No plan:** the job did not finish.}")
-    url=$(gh api --paginate "$API/issues/$NUMBER/comments" \\
-      --jq '${SELECT_OWN} | .url' | tail -n 1)
-    if [ -z "$url" ]; then
-      gh api --silent --method POST "$API/issues/$NUMBER/comments" -f body="$body"
-    else
-      gh api --silent --method PATCH "$url" -f body="$body"
-    fi`;
-/**
- * A re-run, or anyone with write access, can change the comment, so only later approvals count. The
- * reviewer's permission is checked because everyone who can read a repository can submit a review.
- */
-const approvedPlanStep = (cluster) => `- name: Find the plan that a reviewer approved
-  id: approved
-  shell: bash
-  env:
-    ${API_ENV}
-    MARKER: ${planMarker(cluster)}
-  run: |
-    refuse() { echo "::error::$1 Nothing was deployed. Open a pull request that edits the cluster file, and have its plan approved."; exit 1; }
-    pull=$(gh api "$API/commits/$GITHUB_SHA/pulls" --jq '.[] | select(.merged_at) | "\\(.number) \\(.head.sha)"')
-    read -r number head <<<"$pull"
-    [ -n "$number" ] || refuse 'This commit is not from a pull request.'
-    comment=$(gh api --paginate "$API/issues/$number/comments" \\
-      --jq '${SELECT_OWN}' | tail -n 1)
-    [[ $(jq -r .body <<<"$comment") =~ ^"$MARKER $head "([0-9a-f]{64}) ]] || refuse "The last commit of #$number has no plan."
-    digest=\${BASH_REMATCH[1]}
-    approvers=$(gh api --paginate "$API/pulls/$number/reviews" | jq -rs --arg head "$head" --arg since "$(jq -r .updated_at <<<"$comment")" '
-      add | map(select(.state != "COMMENTED")) | group_by(.user.login)[] | last
-      | select(.state == "APPROVED" and .commit_id == $head and .submitted_at > $since) | .user.login | @uri')
-    for user in $approvers; do
-      case $(gh api "$API/collaborators/$user/permission" --jq .permission) in
-        admin | write) echo "digest=$digest" >>"$GITHUB_OUTPUT" && exit ;;
-      esac
-    done
-    refuse "Nobody with write access approved #$number after its last plan was posted."`;
-/**
- * Keeps one issue open while a job fails. `name` identifies the issue, such as "production backup".
- * `always()` also covers a job that timed out. Without findings, the cluster ID distinguishes a missed backup
- * from an unreachable cluster. The comment precedes the edit, so the next run repeats a failed notification.
- */
-const alertStep = (name) => `- name: Open, update or close the issue
-  if: always()
-  shell: bash
-  env:
-    ${API_ENV}
-    RUN_URL: ${RUN_URL}
-    MARKER: '<!-- etcd ${name}:'
-    TITLE: etcd ${name} failed
-    STATUS: \${{ job.status }}
-    FAILURE: \${{ steps.etcd.outputs.failure || 'The job was cancelled, timed out, or failed in another step.' }}
-    FINDINGS: \${{ steps.etcd.outputs.findings || '[]' }}
-    CLUSTER_ID: \${{ steps.etcd.outputs.cluster-id }}
-  run: |
-    issue=$(gh api --paginate "$API/issues?state=open&creator=github-actions%5Bbot%5D" \\
-      --jq '${SELECT_OWN}' | tail -n 1)
-    url=$(jq -r .url <<<"$issue")
-    # Messages contain measurements, so they are not compared.
-    state=$(jq 'map([.kind, .member, .severity]) | unique[] // env.CLUSTER_ID' <<<"$FINDINGS" | cksum)
-    # In an indented code block, text from hosts cannot mention anyone or add Markdown.
-    details=$(jq -r 'env.FAILURE, (.[] | "\\n\\(.severity) \\(.kind) \\(.member): \\(.message)")' <<<"$FINDINGS" |
-      tr '\\r' '\\n' | fold -sw 100 | sed -n '1,300s/^/    /p')
-    body=$(printf '%s\\n\\n' "$MARKER $state -->" "[This run]($RUN_URL) failed, and its log has the full output:" "$details")
-    if [ -z "$url" ]; then
-      [ "$STATUS" = success ] || gh api --silent --method POST "$API/issues" -f title="$TITLE" -f body="$body"
-    elif [ "$STATUS" = success ]; then
-      gh api --silent --method POST "$url/comments" -f body="Recovered: [this run]($RUN_URL) passed."
-      gh api --silent --method PATCH "$url" -f state=closed
-    elif [[ $(jq -r .body <<<"$issue") != "$MARKER $state -->"* ]]; then
-      gh api --silent --method POST "$url/comments" -f body="$body"
-      gh api --silent --method PATCH "$url" -f body="$body"
-    fi`;
-const heartbeatSecret = (job) => `${job.toUpperCase()}_HEARTBEAT_URL`;
-/** Runs only after success, so the monitor also notices a failure that could not open an issue. */
-const heartbeatStep = (job) => `- name: Send a heartbeat
-  env:
-    URL: \${{ secrets.${heartbeatSecret(job)} }}
-  run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"`;
+    URL: \${{ secrets.${secret} }}`;
 
 ;// CONCATENATED MODULE: ./src/init/workflows.ts
-/** The four workflows that `init` writes for a cluster. docs/workflows.md explains their design. */
 
 
 
 
 
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1';
+const TOKEN = { 'github-token': '${{ github.token }}' };
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.';
-/** The environment for read-only jobs has no required reviewers. */
 const readOnlyEnvironment = (environment) => `${environment}-read`;
-/** Returns the paths of a cluster's workflows. They are beside the one that deploys, and named after it. */
+const inCapitals = (name) => name.toUpperCase().replace(/[.-]/g, '_');
+const secretPrefix = (environment) => `${inCapitals(environment)}_`;
+const secretName = ({ server, environment }, name) => `${server === 'gitea' ? secretPrefix(environment) : ''}${inCapitals(name)}`;
 const workflowPaths = (deploy) => {
     const { dir, name, ext } = (0,external_node_path_.parse)(deploy);
     const beside = (purpose) => (0,external_node_path_.format)({ dir, name: `${name}-${purpose}`, ext });
     return { deploy, plan: beside('plan'), health: beside('health'), backup: beside('backup') };
 };
-/**
- * Returns the inputs that jobs read from GitHub's secrets: a read-only job does not get the CA key.
- * `ssh-private-key` is a dedicated key, because the user's personal key is only used by `init`.
- */
+const hasMirrorLogin = (inputs) => (0,mirror/* holdsMirrorLogin */.JT)('download-base-url', inputs['download-base-url'] ?? '');
 const secretInputs = (inputs, job) => [
     'ssh-private-key',
     ...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? ['ca-key'] : []),
     ...(inputs['sudo-password'] ? ['sudo-password'] : []),
     ...(inputs['client-key'] ? ['client-key'] : []),
     ...(inputs['etcd-password'] ? ['etcd-password'] : []),
+    ...(hasMirrorLogin(inputs) ? ['download-base-url'] : []),
 ];
 const toYaml = (value, collectionStyle = 'flow') => (0,yaml/* yaml */.o)().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle });
 const inline = (value) => toYaml(value).trimEnd();
 const indented = (texts) => texts.map((text) => text.replace(/^/gm, '  '));
 const environmentLines = ({ environment, server }, { id }) => {
+    if (server === 'gitea')
+        return [];
     const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment));
     // A server that does not know `deployment` rejects the whole workflow.
     return id === 'deploy' || server !== 'github.com'
         ? [`environment: ${name}`]
-        : ['environment:', `  name: ${name}`, '  deployment: false'];
+        : [`environment: { name: ${name}, deployment: false }`];
 };
 const renderJob = (settings, all, spec) => {
-    const { cluster, runsOn, uses, server } = settings;
+    const { cluster, runsOn, uses } = settings;
     const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
     const config = fromRoot(settings, settings.configPath);
     const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks');
@@ -405,17 +291,24 @@ const renderJob = (settings, all, spec) => {
         ...spec.inputs,
         // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
         ...Object.fromEntries(clusters_file/* RUN_BESIDE_SECRETS */.$C.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
-        ...Object.fromEntries(secrets.map((name) => [name, table/* BY_WORKFLOW */.gX.example(name)])),
+        ...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
     };
     const inputLines = toYaml(inputs, 'block')
         .trimEnd()
-        .replace(/^expect-plan:/m, `${FALLBACK_COMMENT}\n$&`);
+        .replace(/^expect-plan: \$/m, `${FALLBACK_COMMENT}\n$&`);
     const steps = [
         `- uses: ${CHECKOUT}`,
-        ...indented(['with:', ...indented(['persist-credentials: false', ...checkout])]),
+        ...indented(checkout.length === 0
+            ? ['with: { persist-credentials: false }']
+            : ['with:', ...indented(['persist-credentials: false', ...checkout])]),
         ...before,
         '- id: etcd',
-        ...indented([`uses: ${uses}`, 'with:', ...indented([inputLines])]),
+        ...indented([
+            ...(spec.condition ? [`if: ${spec.condition}`] : []),
+            `uses: ${uses}${howToPin(uses)}`,
+            'with:',
+            ...indented([inputLines]),
+        ]),
         ...after,
     ];
     const body = [
@@ -427,38 +320,34 @@ const renderJob = (settings, all, spec) => {
         'permissions:',
         ...indented(['contents: read # to check out the cluster file', ...permissions]),
         'steps:',
-        ...indented(server === 'enterprise' ? steps.map(withEnterpriseToken) : steps),
+        ...indented(steps),
     ];
     return [`${id}:`, ...indented(body)].join('\n');
 };
-/** gh does not send GH_TOKEN to GitHub Enterprise Server. Both are set, because the server is a guess. */
-const withEnterpriseToken = (step) => step.replace(/^( +)GH_TOKEN(: .*)/m, '$&\n$1GH_ENTERPRISE_TOKEN$2');
 const fromRoot = ({ root }, path) => (0,external_node_path_.relative)(root, path).replaceAll('\\', '/');
-/** A major version tag moves with each release. */
 const howToPin = (uses) => {
     const tag = /@(v\d+)$/.exec(uses)?.[1];
-    return tag
-        ? [`@${tag} tracks the latest ${tag} release. To pin a release, replace ${tag} with its commit SHA.`]
-        : [];
+    return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : '';
 };
 const changeFilters = (settings) => {
     const { branches, configPath, cluster } = settings;
     const paths = [configPath, (0,external_node_path_.join)(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path));
     return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`]);
 };
-/** gh cannot talk to Gitea or Forgejo, so their workflows have no comments or issues. */
 const ifGitHub = ({ server }, text) => server === 'gitea' ? [] : [text];
 const deployWorkflow = (settings) => {
     const isReviewed = settings.ci === 'github-review';
     return {
         about: isReviewed
             ? [
-                'After a merge, applies the plan that the plan workflow posted on the pull request. Needs gh and jq on the runner.',
-                'Fails if the plan is stale, or if no reviewer with write access approved the pull request after it was posted.',
+                'After a merge, applies the plan that the plan workflow posted on the pull request.',
+                'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
             ]
             : [
                 'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
-                "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+                settings.server === 'gitea'
+                    ? 'That job starts without approval.'
+                    : "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
             ],
         group: isReviewed ? 'deploy-reviewed' : 'deploy',
         on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
@@ -477,10 +366,10 @@ const deployWorkflow = (settings) => {
                 minutes: 120,
                 lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
                 permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
-                before: isReviewed ? [approvedPlanStep(settings.cluster)] : ifGitHub(settings, REFUSE_RERUN_STEP),
-                inputs: {
-                    'expect-plan': `\${{ ${isReviewed ? 'steps.approved' : 'needs.plan'}.outputs.digest || 'missing' }}`,
-                },
+                before: isReviewed ? [] : ifGitHub(settings, REFUSE_RERUN_STEP),
+                inputs: isReviewed
+                    ? { 'expect-plan': 'pull-request', ...TOKEN }
+                    : { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
             },
         ],
     };
@@ -488,8 +377,8 @@ const deployWorkflow = (settings) => {
 const planWorkflow = (settings) => ({
     about: [
         'Plans the result of merging a pull request. Pull requests from forks are skipped.',
-        ...ifGitHub(settings, 'Posts the plan as one comment, and updates it on each push. Needs gh on the runner.'),
-        `GitHub runs this workflow from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+        'Posts the plan as one comment, and updates it on each push.',
+        `This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
         ...ifGitHub(settings, 'In a public repository, an Actions policy must allow the pull_request_target event.'),
     ],
     group: 'plan/${{ github.event.pull_request.number }}',
@@ -502,58 +391,61 @@ const planWorkflow = (settings) => ({
             id: 'plan',
             minutes: 10,
             lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
-            permissions: ifGitHub(settings, 'pull-requests: write # to post the plan'),
+            permissions: ['pull-requests: write # to post the plan'],
             checkout: [
                 'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
                 "fetch-depth: 0 # includes the pull request's branch",
             ],
             before: [MERGE_STEP],
-            inputs: { config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)) },
-            after: ifGitHub(settings, planCommentStep(settings.cluster)),
+            condition: "${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan",
+            inputs: {
+                config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+                notify: 'comment',
+                ...TOKEN,
+            },
         },
     ],
 });
 const SCHEDULES = {
     health: {
-        name: 'health check',
-        about: 'Runs a read-only health check every 15 minutes. The check also fails if backups have stopped.',
+        about: 'Checks the cluster and the age of its backups every 15 minutes.',
         // GitHub drops the most runs at the start of an hour.
         cron: '7,22,37,52 * * * *',
         minutes: 10,
     },
     backup: {
-        name: 'backup',
-        about: "Stores a verified snapshot on one of the hosts every night. For an off-site copy, see the action's docs/backup.md.",
+        about: 'Stores a verified snapshot on one of the hosts every night.',
         cron: '47 1 * * *',
         minutes: 60,
     },
 };
-/** One day, plus the hours by which GitHub may delay the nightly backup. */
 const MAX_SNAPSHOT_AGE = '30h';
 const scheduledWorkflow = (settings, id, inputs) => {
-    const { name, about, cron, minutes } = SCHEDULES[id];
+    const { about, cron, minutes } = SCHEDULES[id];
+    const heartbeat = secretName(settings, `${id}-heartbeat-url`);
     return {
         about: [
-            about,
-            ...ifGitHub(settings, 'A failure opens one issue, and the next successful run closes it. Needs gh and jq on the runner.'),
-            `GitHub may delay or drop scheduled runs. To detect that, set the secret ${heartbeatSecret(id)} to a monitor's URL.`,
+            `${about} One issue stays open while this fails.`,
+            `Scheduled runs can be delayed or dropped. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
+            ...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
         ],
-        on: ['schedule:', `  - cron: '${cron}'`, 'workflow_dispatch:'],
+        on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
         jobs: [
             {
                 id,
                 minutes,
-                inputs,
-                permissions: ifGitHub(settings, 'issues: write # to open, update and close the issue'),
-                after: [...ifGitHub(settings, alertStep(`${settings.cluster} ${name}`)), heartbeatStep(id)],
+                condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
+                inputs: { ...inputs, notify: 'issue', ...TOKEN },
+                permissions: ['issues: write # to open, update and close the issue'],
+                after: [heartbeatStep(heartbeat)],
             },
         ],
     };
 };
 const renderWorkflows = (settings, inputs) => {
-    const { cluster, uses } = settings;
+    const { cluster } = settings;
     const render = (purpose, { about, on, jobs, group = purpose }) => [
-        ...[...about, ...howToPin(uses)].map((line) => `# ${line}`),
+        ...about.map((line) => `# ${line}`),
         `name: etcd ${cluster} ${purpose}`,
         'on:',
         ...indented(on),
@@ -586,7 +478,6 @@ const workflowFiles = (request, inputs) => {
 };
 
 ;// CONCATENATED MODULE: ./src/init/repository.ts
-/** What `init` reads of the repository, and writes there besides workflows: the file and the public keys. */
 
 
 
@@ -596,28 +487,28 @@ const workflowFiles = (request, inputs) => {
 
 
 
-/** Returns the nearest etcd-clusters.yml from `folder` up to `root`, or else the place for one in `root`. */
+
+
+
+
 const usualConfigPath = (folder, root) => {
     const path = (0,external_node_path_.join)(folder, clusters_file/* CLUSTERS_FILE */.ZW);
     return folder === root || (0,external_node_fs_.existsSync)(path) ? path : usualConfigPath((0,external_node_path_.dirname)(folder), root);
 };
-/** Returns the default branch of the remote `origin`, or the two usual names if Git has not noted it. */
-const defaultBranches = (root) => {
-    const path = (0,external_node_path_.join)(root, '.git/refs/remotes/origin/HEAD');
-    const name = /^ref: refs\/remotes\/origin\/(\S+)/.exec((0,external_node_fs_.existsSync)(path) ? (0,external_node_fs_.readFileSync)(path, 'utf8') : '')?.[1];
-    return name === undefined ? ['main', 'master'] : [name];
+const ORIGIN = 'refs/remotes/origin/';
+const readRemotes = async (root, print) => {
+    const usual = ['main', 'master'];
+    const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* askGit */.gG)(root, 'remote', '--verbose');
+    if (urls === undefined)
+        print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
+    const head = urls === undefined ? '' : await (0,git/* askGit */.gG)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
+    return {
+        branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
+        host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
+    };
 };
-const hasOnlyOtherRemotes = (root) => {
-    const path = (0,external_node_path_.join)(root, '.git/config');
-    const urls = ((0,external_node_fs_.existsSync)(path) ? (0,external_node_fs_.readFileSync)(path, 'utf8') : '').match(/^[ \t]*url *=.*/gm);
-    return urls !== null && !urls.some((url) => /\bgithub\.com[:/]/i.test(url));
-};
-/**
- * Returns the text of the file with its byte order mark, and the encoding that gives its bytes back. The text
- * is empty if there is no file. Throws Failure if it cannot be read, or not be written back as it is.
- */
 const readConfig = (path) => {
-    if (!(0,files/* isTaken */.Ck)(path))
+    if (!(0,init_files/* isTaken */.Ck)(path))
         return { path, text: '', encoding: 'utf8' };
     let bytes;
     try {
@@ -635,13 +526,8 @@ const readConfig = (path) => {
         return { path, text, encoding };
     throw new src_failure/* Failure */.HR({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' });
 };
-/** Returns the clusters in a file that need not exist. Throws Failure if it cannot be read. */
 const existingClusters = (path) => (0,clusters_file/* parseClustersFile */.JG)(path, readConfig(path).text).clusters;
 const clusterNamesIn = (path) => existingClusters(path).map(({ name }) => name);
-/**
- * Names are compared without regard to case, because GitHub ignores it. Throws Failure if the name cannot be
- * used.
- */
 const checkNewName = (name, others) => {
     const next = 'choose another name (--cluster)';
     if (!table/* CLUSTER_NAME */.H9.test(name))
@@ -662,10 +548,6 @@ const checkNewName = (name, others) => {
         next,
     });
 };
-/**
- * Returns the inputs that a new cluster of this name gets from `defaults`, with the files that they name
- * read. Throws Failure if the file has problems.
- */
 const inheritedInputs = (path, name, env) => {
     const { cluster } = addCluster(readConfig(path), name, { hosts: '' });
     const source = (0,inputs_source/* collectInputTexts */.DD)({
@@ -680,34 +562,40 @@ const inheritedInputs = (path, name, env) => {
         throw (0,table/* inputFailure */.vQ)(source.problems);
     return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.origins).map((key) => [key, source.read(key)]));
 };
-/** The public inputs that get a file of their own, in a folder with the cluster's name. */
 const PUBLIC_FILES = {
     'ssh-known-hosts': 'known_hosts',
     'ca-cert': 'ca.pem',
     'client-cert': 'client.pem',
 };
-/** Returns where editors find the file's schema, for the version of the action in `uses`. */
+const splitUses = (uses) => {
+    const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
+    return { server, repository, ref };
+};
 const schemaAddress = ({ uses, root, configPath }) => {
     const schema = 'docs/clusters.schema.json';
     if (uses.startsWith('./'))
         return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, uses, schema));
-    const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
+    const { server, repository, ref } = splitUses(uses);
     return server
         ? `${server}${repository}/raw/${ref}/${schema}`
         : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
 };
-/**
- * Returns etcd-clusters.yml with the cluster added, and the public files that it names. It leaves out what
- * equals `defaults` or the built-in default. Reads the file anew, which somebody may have edited during the
- * questions. Throws Failure.
- */
+const pageAddress = ({ uses }, page) => {
+    if (uses.startsWith('./'))
+        return (0,external_node_path_.join)(uses, 'docs', page);
+    const { server, repository, ref } = splitUses(uses);
+    return server
+        ? `${server}${repository}/src/${ref}/docs/${page}`
+        : `https://github.com/${repository}/blob/${ref}/docs/${page}`;
+};
 const describeInRepository = (request, inputs) => {
     const { cluster, configPath, inherited, cwd } = request;
     const folder = (0,external_node_path_.dirname)(configPath);
     const files = [];
     const values = {};
     for (const name of new Set(['hosts', 'version', ...clusters_file/* FILE_KEYS */.AH])) {
-        const text = inputs[name]?.trim();
+        const given = inputs[name]?.trim();
+        const text = given && (0,mirror/* holdsMirrorLogin */.JT)(name, given) ? (0,release/* publicUrl */.x6)((0,parse/* parseHttpUrl */.f$)(given)?.href ?? '') : given;
         // A certificate for the person's own key is of no use to anybody else.
         if (text === undefined || name === 'ssh-certificate' || clusters_file/* RUN_BESIDE_SECRETS */.$C.includes(name))
             continue;
@@ -732,8 +620,6 @@ const describeInRepository = (request, inputs) => {
 var places = __webpack_require__(48864);
 // EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
-// EXTERNAL MODULE: ./src/git.ts
-var git = __webpack_require__(71243);
 // EXTERNAL MODULE: ./src/inputs/looks-secret.ts
 var looks_secret = __webpack_require__(77190);
 // EXTERNAL MODULE: ./src/inputs/empty-items.ts
@@ -742,25 +628,21 @@ var empty_items = __webpack_require__(75705);
 var list = __webpack_require__(34233);
 // EXTERNAL MODULE: ./src/inputs/parse-host.ts
 var parse_host = __webpack_require__(49329);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var read = __webpack_require__(57446);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
+var read = __webpack_require__(23475);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
 // EXTERNAL MODULE: ./src/ssh/private-key.ts
 var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 8 modules
-var hosts_text = __webpack_require__(64934);
+// EXTERNAL MODULE: ./src/inputs/hosts-text.ts + 7 modules
+var hosts_text = __webpack_require__(98102);
 ;// CONCATENATED MODULE: ./src/init/hosts-answer.ts
 
 
 
 
-/**
- * Converts the answer to the question for the hosts, which is a list, a pasted inventory or `@FILE`. Throws
- * Failure if the file or the inventory cannot be read.
- */
 const hostsOfAnswer = (answer, inputs, resolvePath) => {
     const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
     const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
@@ -778,8 +660,29 @@ const readHostsFile = (path) => {
     }
 };
 
+;// CONCATENATED MODULE: ./src/init/server.ts
+
+
+const GITHUB_DIRECTORY = '.github/workflows';
+const hasFiles = (directory) => {
+    try {
+        return (0,external_node_fs_.readdirSync)(directory).length > 0;
+    }
+    catch {
+        return false;
+    }
+};
+const giteaDirectory = (root) => ['.forgejo/workflows', '.gitea/workflows'].find((directory) => hasFiles((0,external_node_path_.join)(root, directory)));
+const detectServer = (root, uses, { host }) => {
+    // GitHub does not accept a URL in `uses`.
+    if (uses.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
+        return 'gitea';
+    return host === 'other' ? 'enterprise' : 'github.com';
+};
+const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirectory(root) : undefined) ?? GITHUB_DIRECTORY;
+
 ;// CONCATENATED MODULE: ./src/init/workflow-questions.ts
-/** The questions of `init` about how a cluster is deployed: its workflows and its wave. */
+
 
 
 
@@ -790,20 +693,34 @@ const CI_CHOICES = {
     'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
     none: 'no workflows; you deploy with the CLI',
 };
-const askCi = async (given, dialog) => {
+const ON_GITHUB = {
+    heading: 'init can write workflows to plan, deploy, check health and back up:',
+    choices: CI_CHOICES,
+    suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default,
+};
+const ON_GITEA = {
+    heading: 'Gitea and Forgejo have no environments, so choose again:',
+    choices: {
+        ...CI_CHOICES,
+        github: 'a merge deploys without approval',
+        'github-review': 'a pull request review approves each deploy',
+    },
+    suggested: 'github-review',
+};
+const askCi = async (given, dialog, { heading, choices, suggested }) => {
     if (given === undefined && dialog.prompt) {
-        const choices = Object.entries(CI_CHOICES).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
-        dialog.print(['init can write workflows to plan, deploy, check health and back up:', ...choices].join('\n'));
+        const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
+        dialog.print([heading, ...lines].join('\n'));
     }
     const check = (answer) => {
-        if (!Object.hasOwn(CI_CHOICES, answer))
+        if (!Object.hasOwn(choices, answer))
             throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
     };
-    const question = { text: 'Workflows', given, suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default, check };
-    return (await (0,init_dialog/* askQuestion */.e$)(dialog, question));
+    return (await (0,init_dialog/* askQuestion */.e$)(dialog, { text: 'Workflows', given, suggested, check }));
 };
-const askJobSettings = async ({ flags }, { cluster, root }, dialog) => {
-    const ci = await askCi(flags.get('ci')?.at(-1), dialog);
+const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dialog) => {
+    const givenCi = flags.get('ci')?.at(-1);
+    let ci = await askCi(givenCi, dialog, ON_GITHUB);
     const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
         text,
         given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
@@ -814,24 +731,27 @@ const askJobSettings = async ({ flags }, { cluster, root }, dialog) => {
         },
     });
     const uses = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
-    // GitHub does not accept a URL in `uses`.
-    const server = uses.includes('://') ? 'gitea' : hasOnlyOtherRemotes(root) ? 'enterprise' : 'github.com';
-    if (server === 'gitea' && ci === 'github-review')
-        throw new src_failure/* Failure */.HR({
-            what: 'approval by pull request review is not available on Gitea or Forgejo',
-            next: 'use --ci github',
-        });
-    return {
-        ci,
-        server,
-        uses,
-        runsOn: await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas'),
-        environment: await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes'),
-    };
+    const server = detectServer(root, uses, remotes);
+    if (server === 'enterprise' && ci !== 'none')
+        dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
+            'these workflows would deploy without approval: give the full URL of this action instead (--uses).');
+    if (server === 'gitea' && ci === 'github')
+        ci = await askCi(givenCi, dialog, ON_GITEA);
+    const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
+    const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
+    if (server === 'gitea' && ci !== 'none')
+        checkSecretPrefix(secretPrefix(environment), others);
+    return { ci, server, uses, runsOn, environment };
 };
-/** .github/workflows/fleet.yml refuses to deploy a file with more waves. */
+const checkSecretPrefix = (prefix, others) => {
+    const next = 'choose another prefix for their names (--environment)';
+    if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
+        throw new src_failure/* Failure */.HR({ what: `the names of secrets must not start with ${prefix}`, next });
+    const other = others.find(({ name }) => secretPrefix(`etcd-${name}`) === prefix);
+    if (other)
+        throw new src_failure/* Failure */.HR({ what: `this cluster would share its secrets with the cluster ${other.name}`, next });
+};
 const FLEET_WAVES = 5;
-/** Asks for the new cluster's wave. Returns undefined for the first cluster, unless `--wave` is given. */
 const askWave = async ({ flags }, others, dialog) => {
     const given = flags.get('wave')?.at(-1);
     if (given === undefined && others.length === 0)
@@ -880,15 +800,10 @@ const askWave = async ({ flags }, others, dialog) => {
 
 
 
-/** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
+
 const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
     secrets: table/* BY_VARIABLE */.Jm,
 });
-/**
- * Parses inputs for a first observation, without `client-certificates` or a `ca-key` that lacks `ca-cert`.
- * Sets `health` and `accept-new` only so that the parser needs no CA or host keys: the login still checks the
- * host keys strictly.
- */
 const parseForSurvey = (texts, env) => parseInputs({
     ...texts,
     operation: 'health',
@@ -896,10 +811,6 @@ const parseForSurvey = (texts, env) => parseInputs({
     'client-certificates': '',
     'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
 }, env);
-/**
- * Reads the flags and variables of `init`, asks the user for what they leave open, and registers the secrets.
- * Contacts no host. Throws Failure.
- */
 const readInitRequest = async (commandLine, around) => {
     const { dialog, env, cwd } = around;
     const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around);
@@ -940,12 +851,16 @@ const readInitRequest = async (commandLine, around) => {
     const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
         ? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
         : []);
-    const wave = await askWave(commandLine, existingClusters(place.configPath), dialog);
-    const jobs = await askJobSettings(commandLine, place, dialog);
+    const others = existingClusters(place.configPath);
+    const wave = await askWave(commandLine, others, dialog);
+    const remotes = await readRemotes(place.root, dialog.print);
+    const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog);
     return {
         given,
         inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
         ...place,
+        home: (0,tilde/* expandTilde */.X)('~', env),
+        branches: remotes.branches,
         wave,
         ...jobs,
         ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
@@ -965,16 +880,11 @@ const askHosts = async (given, inputs, around) => {
         around.dialog.print(`Warning: ${warning}`);
     return text;
 };
-/** Adds to the given inputs those of `defaults` that say how to log in. Host keys of both count. */
 const forLogin = (given, inherited) => ({
     ...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
     ...given,
     'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
 });
-/**
- * Finds the repository and its etcd-clusters.yml, and asks for the name of the new cluster. It suggests the
- * one in `--environment`, or else one that the file does not have.
- */
 const askCluster = async ({ flags }, given, around) => {
     const cwd = (0,git/* realPath */.Ye)(around.cwd);
     const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
@@ -989,16 +899,12 @@ const askCluster = async ({ flags }, given, around) => {
     const cluster = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
         text: 'Name of the cluster, such as production',
         given: given.name,
-        suggested: (0,files/* firstUnused */.Nr)(ofEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
+        suggested: (0,init_files/* firstUnused */.Nr)(ofEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
         check: (name) => checkNewName(name, others),
     });
     const inherited = inheritedInputs(configPath, cluster, around.env);
-    return { cluster, inherited, cwd, root, configPath, branches: defaultBranches(root) };
+    return { cluster, inherited, cwd, root, configPath };
 };
-/**
- * Returns the inputs that flags, variables and ~/.ssh/known_hosts supply, registers their secrets and prints
- * warnings. Throws Failure if one cannot be read or does not apply to `init`.
- */
 const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
     const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
     const source = (0,inputs_source/* collectInputTexts */.DD)({
@@ -1036,7 +942,6 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
         dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
     return Object.fromEntries(names.map((name) => [name, source.read(name)]));
 };
-/** Without a terminal, `init` cannot ask for the hosts, so they must be given. */
 const requireFlags = (given, env) => {
     if (given.hosts)
         return;
@@ -1052,7 +957,6 @@ const requireFlags = (given, env) => {
         each: missing,
     });
 };
-/** The failure contains no value that may be a secret. */
 const faultsFailure = (input, faults) => new src_failure/* Failure */.HR({
     what: faults
         .map((fault) => (0,table/* renderProblem */.yM)({
@@ -1081,17 +985,9 @@ const checkHostsAnswer = (text) => {
             next: 'omit leave here, and add it to the file afterwards',
         });
 };
-/**
- * Makes a path that the user has typed absolute. No shell has seen it, so it may begin with `~/`, or have the
- * quotes or backslashes that a terminal adds to a file that is dragged into it.
- */
 const absolutePath = (path, { env, cwd }) => (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env));
 const AGENT = 'agent';
 const NO_KEY = 'none';
-/**
- * Asks which private key logs in to the hosts today. Returns its path, or undefined for the agent or no key.
- * `named` are the keys that ~/.ssh/config has for them.
- */
 const askKeyFile = async (around, named = []) => {
     const hasAgent = Boolean(around.env['SSH_AUTH_SOCK']);
     const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
@@ -1123,7 +1019,6 @@ const checkKeyFile = (path) => {
     if (!key.ok && key.kind !== 'needs-passphrase')
         throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
 };
-/** Asks for a key's passphrase. Returns an empty text if the key needs none, or if there is no terminal. */
 const askPassphrase = async (key, dialog) => {
     const plain = (0,private_key/* checkPrivateKey */.f)(key);
     if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt)
@@ -1138,16 +1033,13 @@ const askPassphrase = async (key, dialog) => {
         },
     });
 };
-/**
- * Asks where the keys go, and where the workflows go if their usual names are taken. The suggested folder for
- * keys is named after `address`.
- */
-const askPaths = async ({ flags }, { root, cluster, ci, address }, around) => {
+const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, around) => {
     const { dialog, cwd, env } = around;
-    const usual = (0,external_node_path_.join)(root, command_line_arguments/* INIT_FLAGS */.jQ.workflow.default.replace('NAME', cluster));
-    // GitHub runs only YAML files in its own folder, so a bare name means a file there.
+    const directory = workflowDirectory({ root, server });
+    const usual = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
+    // The server runs only YAML files in that directory, so a bare name means a file there.
     const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(usual), `${path}.yml`) : absolutePath(path, around);
-    const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(files/* isTaken */.Ck);
+    const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(init_files/* isTaken */.Ck);
     const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), usual);
     const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
         text: `${(0,external_node_path_.basename)(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
@@ -1163,19 +1055,17 @@ const askPaths = async ({ flags }, { root, cluster, ci, address }, around) => {
         },
     });
     const workflowPath = workflowAt(workflow);
+    if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(usual)))
+        dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
     const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around);
     const keys = await (0,init_dialog/* askQuestion */.e$)(dialog, {
         text: 'Directory for keys, outside the repository',
         given: flags.get('keys-dir')?.at(-1),
-        suggested: (0,files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
+        suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
         check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
     });
     return { workflowPath, keysDir: absolutePath(keys, around) };
 };
-/**
- * Throws Failure if the folder for keys is inside a Git work tree or the workflow's project, where keys could
- * be committed.
- */
 const checkKeysDir = (folder, workflowPath) => {
     const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
     const root = (0,git/* repositoryRoot */.Hn)(folder) ?? project;
@@ -1189,14 +1079,11 @@ const checkKeysDir = (folder, workflowPath) => {
 
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
-var known_hosts = __webpack_require__(62979);
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 ;// CONCATENATED MODULE: ./src/ssh/new-key.ts
 
 
-/** Creates a key without a passphrase, as the texts of the two files that ssh-keygen writes. */
 const createSshKey = (type, comment) => {
     const pair = type === 'ecdsa' ? (0,external_node_crypto_.generateKeyPairSync)('ec', { namedCurve: 'P-256' }) : (0,external_node_crypto_.generateKeyPairSync)('ed25519');
     const privateKey = (0,private_key/* fromPkcs8 */.i)(pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), '') ?? '';
@@ -1210,7 +1097,6 @@ const createSshKey = (type, comment) => {
 };
 
 ;// CONCATENATED MODULE: ./src/init/results.ts
-/** The results of `init`, as texts: the key files, and the commands to run next. */
 
 
 
@@ -1218,11 +1104,6 @@ const createSshKey = (type, comment) => {
 
 
 
-
-/**
- * Returns the files to write to `keys-dir`: known_hosts, the CA and, for a new cluster, an SSH key that is
- * generated here. No private key that the user has given is copied.
- */
 const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
     const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
     return Object.entries({
@@ -1233,60 +1114,31 @@ const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
         [`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
     }).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
 };
-const nextSteps = (request, findings, written) => {
-    const { environment, branches, uses, ci, server } = request;
-    const isReviewed = ci === 'github-review';
-    const store = storeSecretsCommands(request, findings.inputs, written);
-    const step = (text, commands = []) => [text.join('\n   '), ...commands.map((command) => `     ${command}`)].join('\n');
-    const steps = [
-        ...(findings.isNewCluster
-            ? [step(['Authorize the new SSH key on the hosts:'], authorizeKeyCommands(request, findings))]
-            : []),
-        step([
-            'Store the secrets. This replaces existing secrets with the same names.',
-            ...(store.some((command) => command.includes(PLACEHOLDER))
-                ? [`Replace ${PLACEHOLDER}... with your own files; see docs/secrets.md.`]
-                : []),
-        ], store),
-        step([
-            'In Settings > Environments, restrict both to your default branch.',
-            ...(isReviewed
-                ? ['Protect that branch, and require an approving review for pull requests.']
-                : [
-                    `Add required reviewers to ${environment}, or deploys need no approval.`,
-                    'If your GitHub plan lacks that setting, see docs/workflows.md.',
-                ]),
-        ]),
-        ...(server === 'gitea'
-            ? []
-            : [
-                step([
-                    'Install git, gh and jq on the runner, and enable issues for alerts.',
-                    'In a public repository, allow pull_request_target in an Actions policy.',
-                ]),
-            ]),
-        ...(uses.startsWith('your-org/')
-            ? [step(['In the files to commit, replace your-org with the owner of this action.'])]
-            : []),
-        step([
-            'Commit the files, including any that .gitignore excludes.',
-            ...(isReviewed
-                ? ['Deploy from this terminal first. Later changes need an approved pull request.']
-                : [`A push to ${branches.join(' or ')} then deploys.`]),
-        ]),
-        step([
-            `When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(request.workflowPath).backup)} once.`,
-            'The health check fails until there is a backup.',
-        ]),
+const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.';
+const shellPath = (path, home) => path.startsWith(`${home}/`) ? (0,advised_command/* shell */.vf) `~/${path.slice(home.length + 1)}` : (0,advised_command/* shell */.vf) `${path}`;
+const pathsToCommit = (request, publicFiles) => {
+    const { cwd, configPath, workflowPath, ci } = request;
+    const { dir, name, ext } = (0,external_node_path_.parse)(workflowPath);
+    return [
+        (0,external_node_path_.relative)(cwd, configPath),
+        ...new Set(publicFiles.map(({ path }) => `${(0,external_node_path_.relative)(cwd, (0,external_node_path_.dirname)(path)) || '.'}/`)),
+        ...(ci === 'none' ? [] : [(0,external_node_path_.relative)(cwd, (0,external_node_path_.join)(dir, `${name}*${ext}`))]),
     ];
-    return steps.map((text, index) => `${index + 1}. ${text}`).join('\n');
 };
-/**
- * Returns the CLI commands to run next, and the advice on where to keep any newly made keys. `clusters` is
- * the number of clusters in the file.
- */
+const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
+    ...(isNewCluster
+        ? [
+            'The CLI reads the new keys from here. Copy them to your password manager:',
+            `  ${shellPath(keysDir, home)}`,
+        ]
+        : []),
+    ...(setup ? ['To set up the workflows, follow the steps in:', `  ${shellPath(setup.path, home)}`] : []),
+    ...(setup && server === 'gitea'
+        ? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
+        : []),
+];
 const terminalSteps = (request, findings, clusters) => {
-    const { cluster, configPath, cwd, keysDir } = request;
+    const { cluster, configPath, cwd } = request;
     const isFound = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
     const commands = clusters_file/* RUN_BESIDE_SECRETS */.$C.filter((name) => request.given[name]);
     const words = [
@@ -1295,54 +1147,175 @@ const terminalSteps = (request, findings, clusters) => {
         ...commands.map((name) => `--${name}=${request.given[name]}`),
     ];
     const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...words]}`}`;
-    const forSudo = request.given['sudo-password'] && !request.inputFiles['sudo-password']
-        ? [
-            `The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
-        ]
-        : [];
+    const notStored = [
+        ...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
+            ? [
+                `The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
+            ]
+            : []),
+        ...(hasMirrorLogin(request.given)
+            ? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
+            : []),
+    ];
     if (!findings.isNewCluster)
-        return ['To check the cluster:', command('status'), ...forSudo].join('\n');
+        return ['To check the cluster:', command('status'), ...notStored].join('\n');
     return [
         'To create the cluster from this terminal and check it:',
         command('deploy'),
         command('status'),
-        ...forSudo,
-        '',
-        `Copy ${keysDir} to your password manager or vault.`,
-        'The CLI reads its keys from there. If you move them, pass them with flags.',
+        ...notStored,
     ].join('\n');
 };
-const PLACEHOLDER = 'PATH/TO/';
-const storeSecretsCommands = ({ environment, keysDir, inputFiles }, inputs, written) => {
+
+// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
+var known_hosts = __webpack_require__(62979);
+;// CONCATENATED MODULE: ./src/init/setup-steps.ts
+
+
+
+
+
+
+
+
+const setupFile = (request, findings, files) => {
+    const { cluster, keysDir, root, home, server } = request;
+    const steps = [
+        ...(findings.isNewCluster
+            ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, findings) }]
+            : []),
+        ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, findings, files.keys)),
+        ...lastSteps(request, files),
+    ];
+    const lines = steps.flatMap(({ text, commands = [] }, index) => [
+        '',
+        `${index + 1}. ${text.join('\n   ')}`,
+        ...commands.map((command) => `     ${command}`),
+    ]);
+    const name = (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(keysDir, `setup-${cluster}`), (path) => (0,init_files/* isTaken */.Ck)(`${path}.txt`));
+    const heading = [
+        `Set up the workflows of the cluster ${cluster}.`,
+        `Run the commands in ${shellPath(root, home)}`,
+    ];
+    return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
+};
+const secretFiles = (request, { inputs }, keys) => {
+    const { keysDir, inputFiles, home } = request;
     const fileNames = key_notes/* KEY_FILE_NAMES */._Q;
-    const sourceFile = (input) => written.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
-        (input === 'ssh-private-key' ? undefined : inputFiles[input]) ??
-        `${PLACEHOLDER}${input}`;
+    const known = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
+        (input === 'ssh-private-key' ? undefined : inputFiles[input]);
+    return {
+        inputs,
+        pathOf: (input) => shellPath(known(input) ?? `PATH/TO/${input}`, home),
+        advice: secretInputs(inputs, 'changes').every(known)
+            ? []
+            : ['Replace PATH/TO/... with your own files; see', pageAddress(request, 'secrets.md')],
+    };
+};
+const gitHubSteps = (request, { inputs, pathOf, advice }) => {
+    const { environment, ci } = request;
     const fill = (name, secrets) => [
         (0,advised_command/* shell */.vf) `gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
-        ...secrets.map((input) => (0,advised_command/* shell */.vf) `gh secret set ${(0,table/* variableOf */.Qn)(input, '')} --env ${name} <${sourceFile(input)}`),
+        ...secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`),
     ];
     return [
-        ...fill(environment, secretInputs(inputs, 'changes')),
-        ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+        {
+            text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
+            commands: [
+                ...fill(environment, secretInputs(inputs, 'changes')),
+                ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+            ],
+        },
+        {
+            text: [
+                'In Settings > Environments, restrict both to your default branch.',
+                ...(ci === 'github-review'
+                    ? [
+                        'Protect that branch, require an approving review for pull requests, and',
+                        'enable "Require approval of the most recent reviewable push".',
+                    ]
+                    : [
+                        `Add required reviewers to ${environment}, or deploys need no approval.`,
+                        'If your GitHub plan lacks that setting, see',
+                        pageAddress(request, 'workflows.md'),
+                    ]),
+            ],
+        },
+        {
+            text: [
+                'Install git and curl on the runner, and enable issues for alerts.',
+                'In a public repository, allow pull_request_target in an Actions policy.',
+            ],
+        },
     ];
 };
-/** Writes a path as the value of an option of ssh, which expands `%` and splits at blanks outside quotes. */
+const giteaSteps = (request, { inputs, pathOf, advice }) => [
+    {
+        text: [
+            KEYS_EXPOSED,
+            'The server sends every secret to every job, so use a separate repository',
+            'that only the administrators of the cluster can write to. See',
+            pageAddress(request, 'other-ci.md'),
+        ],
+    },
+    {
+        text: [
+            'In Settings > Actions > Secrets, add the contents of these files:',
+            ...secretInputs(inputs, 'changes').map((input) => `- ${secretName(request, input)}: ${pathOf(input)}`),
+            ...advice,
+        ],
+    },
+    {
+        text: [
+            'In Settings > Branches, protect your default branch.',
+            request.ci === 'github-review'
+                ? 'Require one approval, and enable "Dismiss stale approvals".'
+                : 'The workflow deploys each merge without approval.',
+        ],
+    },
+    {
+        text: [
+            'Install git and curl on the runner, and enable issues for alerts.',
+            'Make the repository of this action public, because jobs cannot clone',
+            'another private repository.',
+        ],
+    },
+];
+const lastSteps = (request, { toCommit }) => {
+    const { uses, ci, branches, root, workflowPath } = request;
+    return [
+        ...(uses.startsWith('your-org/')
+            ? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
+            : []),
+        {
+            text: [
+                'Commit these files, including any that .gitignore excludes:',
+                ...toCommit.map(({ path }) => `- ${(0,external_node_path_.relative)(root, path)}`),
+                ci === 'github-review'
+                    ? 'Deploy from your terminal first. Later changes need an approved pull request.'
+                    : `A push to ${branches.join(' or ')} then deploys.`,
+            ],
+        },
+        {
+            text: [
+                `When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(workflowPath).backup)} once.`,
+                'The health check fails until there is a backup.',
+            ],
+        },
+    ];
+};
 const sshOptionPath = (path) => {
     const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
     return /[\s']/.test(path) ? `"${escaped}"` : escaped;
 };
-/**
- * Returns the commands that let the new SSH key log in: an `ssh-copy-id` for each jump host and host, which
- * uses the confirmed host keys.
- */
-const authorizeKeyCommands = ({ keysDir, inputFiles }, { desired, inputs }) => {
+const authorizeKey = ({ keysDir, inputFiles, home }, { desired, inputs }) => {
     const { jumps } = desired.ssh;
     const ownKey = inputFiles['ssh-private-key'];
     const proxy = inputs['ssh-proxy-command'];
-    // ssh-copy-id passes the path of its key through `eval`, where nothing can protect these characters.
-    const isAwkward = /[$`"\\]/.test(keysDir);
-    const keyFile = (name) => (isAwkward ? name : (0,external_node_path_.join)(keysDir, name));
+    // A proxy command may be a script in the repository. But ssh-copy-id passes the path of its key through
+    // `eval`, where nothing can protect these characters.
+    const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
+    const keyFile = (name) => (staysInRepository ? (0,external_node_path_.join)(keysDir, name) : name);
     const command = ({ user, host, port }, through) => {
         const route = through.length > 0
             ? `ProxyJump=${through.map(known_hosts/* formatTarget */.P4).join(',')}`
@@ -1355,22 +1328,24 @@ const authorizeKeyCommands = ({ keysDir, inputFiles }, { desired, inputs }) => {
         ].flatMap((option) => (option ? ['-o', option] : []));
         const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
         // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
-        const args = ['-f', '-i', publicKey, ...options, `${user}@${host}`];
-        return isAwkward ? (0,advised_command/* shell */.vf) `(cd ${keysDir} && ssh-copy-id ${args})` : (0,advised_command/* shell */.vf) `ssh-copy-id ${args}`;
+        return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
     };
-    return [
-        (0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
+    const copies = [
         ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
         ...desired.members.map(({ ssh }) => command(ssh, jumps)),
+    ];
+    return [
+        (0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
+        ...(staysInRepository ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
     ];
 };
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
-var release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
+var found_start = __webpack_require__(59164);
 // EXTERNAL MODULE: ./src/host/facts.ts
 var facts = __webpack_require__(38001);
 // EXTERNAL MODULE: ./src/inputs/parse-release.ts
@@ -1381,12 +1356,14 @@ var new_ca = __webpack_require__(9731);
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
 var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
+var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
 var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
-var for_changes = __webpack_require__(38470);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 2 modules
+var for_changes = __webpack_require__(14634);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
@@ -1394,13 +1371,8 @@ var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 ;// CONCATENATED MODULE: ./src/init/aliases.ts
-/** An alias in ~/.ssh/config exists only on this machine, so a member cannot advertise it. */
 
 
-/**
- * If a new member's address is an SSH alias, returns the member with the alias's `HostName` as its address,
- * and the alias as its default name. Otherwise returns it unchanged. `all` is every member of the cluster.
- */
 const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
     const { address: alias, ssh } = member;
     // A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.
@@ -1428,8 +1400,6 @@ var flags_flags = __webpack_require__(25813);
 var settings_hidden = __webpack_require__(45084);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
-// EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
-var found_start = __webpack_require__(59164);
 // EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
 var read_unit = __webpack_require__(39876);
 // EXTERNAL MODULE: ./src/etcd/unit/unit.ts
@@ -1441,10 +1411,6 @@ var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/plan/state/current-member.ts
 var current_member = __webpack_require__(68763);
 ;// CONCATENATED MODULE: ./src/init/describe.ts
-/**
- * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
- * decides that the inputs are right. `init` asks the planner for that.
- */
 
 
 
@@ -1460,10 +1426,6 @@ var current_member = __webpack_require__(68763);
 
 
 
-/**
- * Returns the sorted names of the systemd services on these hosts, other than the one in the inputs, that run
- * an etcd or have its data.
- */
 const otherEtcdServices = (hosts) => {
     const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
         ...foreignEtcd
@@ -1475,11 +1437,6 @@ const otherEtcdServices = (hosts) => {
     ]);
     return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
 };
-/**
- * Returns the inputs that describe the existing members, and in `gaps` what no input can express. If members
- * differ, the most common value counts. `hosts` is in the order of `desired.members`. Certificates are only
- * read from the `ca-dir` in `desired`. `login` is the default SSH user and port.
- */
 const inputsForMembers = (desired, hosts, login) => {
     const found = desired.members.flatMap((member, index) => {
         const host = hosts[index];
@@ -1509,10 +1466,6 @@ const inputsForMembers = (desired, hosts, login) => {
     }
     return { inputs, gaps };
 };
-/**
- * Returns a member's line for the input `hosts`, with the addresses and name of its etcd, if it has one. A
- * name that the user has chosen wins. Words are left out where they equal the default.
- */
 const hostLine = (member, host, login) => {
     const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
     const found = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
@@ -1527,7 +1480,6 @@ const hostLine = (member, host, login) => {
         ...((0,addresses/* addressWords */.SW)(found) === '' ? [] : [(0,addresses/* addressWords */.SW)(found)]),
     ].join(' ');
 };
-/** Returns the addresses that a member's etcd has, or without one those of its line. */
 const addressingOf = (member, unit, settings) => {
     const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
     if ((0,unit_unit/* isOurUnit */.ru)(unit))
@@ -1537,10 +1489,6 @@ const addressingOf = (member, unit, settings) => {
     const isApart = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
     return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
 };
-/**
- * Returns the inputs that describe one member, and in `gaps` what no input can express. Another tool's member
- * yields only `ca-cert`.
- */
 const inputsForMember = (desired, member, host, settings) => {
     const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
     const unit = (0,current_member/* unitTextOf */.X7)(host);
@@ -1558,10 +1506,6 @@ const inputsForMember = (desired, member, host, settings) => {
         gaps,
     };
 };
-/**
- * Returns a member's `etcd-args`: only `--config-file` if it has one, else the flags that no other input
- * sets, and changed tuning values. Flags that may hold a secret or are rejected go to `gaps`.
- */
 const etcdArgsInput = (desired, member, settings) => {
     const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
     const standard = new Set([flags_flags/* TOKEN */.CV, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
@@ -1584,11 +1528,6 @@ const etcdArgsInput = (desired, member, settings) => {
     }
     return { inputs: { 'etcd-args': lines.join('\n') }, gaps };
 };
-/**
- * Returns `certificate-days` from the lifetime of a member's certificate, and a shorter `renew-before` if the
- * current value is not below that lifetime. Returns neither if the certificate or its CA is missing, or if
- * the CA expires no later.
- */
 const certificateLifetimeInputs = ({ certificates }, { files }) => {
     const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
     const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
@@ -1623,26 +1562,17 @@ const certificateLifetimeInputs = ({ certificates }, { files }) => {
 
 
 
-/** A new cluster gets these, as in README.md and docs/examples. The defaults of action.yml are kubeasz's. */
+
+
 const NEW_CLUSTER = {
     'bin-dir': '/usr/local/bin',
     'ca-dir': '/etc/etcd/pki',
     'certificate-subject': 'CN=etcd',
 };
-/**
- * Returns the directories of NEW_CLUSTER to omit because another cluster on the hosts uses them, so that the
- * planner chooses free ones. A directory that the user has set is never omitted.
- */
 const directoriesToOmit = (plan, wanted) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
     ? ['bin-dir', 'ca-dir'].filter((name) => wanted[name] === undefined)
     : [];
-/** The inputs with which `defaults` could change a running cluster, and without which it stays as it is. */
 const SHAPING = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
-/**
- * Returns the cluster's inputs and the plan of a deploy with them. Prints warnings, and may ask which
- * service is meant. Given inputs win, except `hosts`. Creates a CA if there is no cluster or given CA.
- * Changes no host. Throws Failure if a deploy would be refused.
- */
 const surveyHosts = async ({ given, inherited }, sessions, around) => {
     const { env, dialog } = around;
     const planWith = async (inputs) => {
@@ -1680,12 +1610,7 @@ const surveyHosts = async ({ given, inherited }, sessions, around) => {
         plan,
     };
 };
-/** Finds and observes the members as `plan` and `deploy` do. */
 const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* newMemberFinder */.P)({ inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
-/**
- * Creates a CA, registers its key as a secret, and returns it as `ca-cert` and `ca-key`. Returns no inputs if
- * the user has given any input for a CA.
- */
 const caForNewCluster = async (given, { keepSecret }) => {
     if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
         return {};
@@ -1693,12 +1618,6 @@ const caForNewCluster = async (given, { keepSecret }) => {
     keepSecret(privateKeyPem());
     return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
 };
-/**
- * Returns the inputs that describe the hosts' cluster, merged with `given`, and the version if all members
- * run the same; only `hosts` if no host has an etcd. Asks which of several services is meant. Prints what it
- * found, and what no input can describe. Throws Failure if the cluster has a CA whose certificate is neither
- * found nor given.
- */
 const detectClusterInputs = async (given, sessions, around) => {
     const { env, dialog } = around;
     const login = {
@@ -1715,8 +1634,12 @@ const detectClusterInputs = async (given, sessions, around) => {
     const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))];
     // Some tools name the service after its member. With one on each host, there is nothing to choose.
     const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1);
-    const service = given['service-name'] ?? (isNamedByHost ? undefined : await chooseService(services, dialog));
-    const atService = { ...given, ...(service && { 'service-name': service }) };
+    const service = given['service-name'] ??
+        (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog));
+    const atService = {
+        ...(service && (places/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
+        ...given,
+    };
     const running = await observe((index) => service ?? byHost[index]?.[0]);
     const hostsInput = (members) => inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? '';
     const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)), sessions, around);
@@ -1747,10 +1670,22 @@ const servicesOn = (hosts) => [
         ...otherEtcdServices(hosts),
     ]),
 ];
-/**
- * Returns the only service name, or undefined if there is none. Asks the user if there are several, and
- * throws Failure if there is no terminal for that.
- */
+const portInputs = (service, hosts) => {
+    const unit = (0,places/* unitName */.Cq)({ serviceName: service });
+    const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
+        ...foreignEtcd.filter((etcd) => etcd.unit === unit),
+        ...dormantEtcd.filter(({ name }) => name === unit),
+    ]);
+    // The service that was observed is in neither list.
+    const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
+    const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* placesIn */.yN)(settings)) : [];
+    return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
+};
+const withGivenPorts = (services, given, hosts) => {
+    const inputs = ['client-port', 'peer-port'].filter((name) => given[name]);
+    const matching = services.filter((service) => inputs.every((name) => portInputs(service, hosts)[name] === given[name]));
+    return matching.length > 0 ? matching : services;
+};
 const chooseService = async (names, dialog) => {
     if (names.length < 2)
         return names[0];
@@ -1761,12 +1696,11 @@ const chooseService = async (names, dialog) => {
             if (!names.includes(name))
                 throw new src_failure/* Failure */.HR({
                     what: `the hosts have several etcd services: ${names.join(', ')}`,
-                    next: 'choose one (--service-name)',
+                    next: `choose one (${names.every((one) => places/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
                 });
         },
     });
 };
-/** The parser's usual headline says that no host was contacted, which is no longer true after the login. */
 const parseAfterLogin = (parse) => {
     try {
         return parse();
@@ -1784,10 +1718,6 @@ const parseAfterLogin = (parse) => {
 };
 
 ;// CONCATENATED MODULE: ./src/init/init.ts
-/**
- * `etcd-deploy init`: asks questions, logs in, inspects the hosts, writes the files, and prints the remaining
- * steps.
- */
 
 
 
@@ -1805,7 +1735,6 @@ const parseAfterLogin = (parse) => {
 
 
 const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
-/** Runs `init` on the streams of this process, and returns the exit status. */
 const init = async (commandLine, findRoute) => {
     const { stdin, stdout, stderr, env } = process;
     const keeper = (0,redact/* makeSecretRegistry */.yK)();
@@ -1836,10 +1765,6 @@ const init = async (commandLine, findRoute) => {
         return request ? EXIT.failed : EXIT.badInput;
     }
 };
-/**
- * Logs in to the hosts, inspects them, and writes all files. Returns the text that sums this up and
- * lists the next steps. Throws Failure.
- */
 const surveyAndWriteFiles = async (answers, around) => {
     const { env, dialog } = around;
     const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env);
@@ -1859,7 +1784,8 @@ const surveyAndWriteFiles = async (answers, around) => {
     const { config, files: publicFiles } = describeInRepository(request, survey.inputs);
     const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)];
     const keys = keyFiles(request, survey, keyType);
-    (0,files/* writeNewFiles */.zn)([...toCommit, ...keys], config);
+    const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
+    (0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
     const hosts = survey.desired.members.map(({ address }) => address);
     (0,key_notes/* writeKeyNote */.pR)({ hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles }, env, dialog.print);
     return [
@@ -1867,12 +1793,10 @@ const surveyAndWriteFiles = async (answers, around) => {
         ...firstRunLines(survey),
         '',
         'Files to commit:',
-        ...[config, ...toCommit].map(({ path }) => `  ${(0,external_node_path_.relative)(request.cwd, path)}`),
-        'Files that stay on this machine:',
-        ...keys.map(({ path }) => `  ${path}`),
+        ...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
+        ...keysAdvice(request, survey, setup),
         '',
         terminalSteps(request, survey, clusterNamesIn(config.path).length),
-        ...(request.ci === 'none' ? [] : ['', 'To set up the workflows:', nextSteps(request, survey, keys)]),
     ].join('\n');
 };
 const firstRunLines = ({ isNewCluster, plan }) => {
@@ -1906,17 +1830,12 @@ const firstRunLines = ({ isNewCluster, plan }) => {
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
 /* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
 /* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
-/**
- * The notes in which `init` keeps the places of a cluster's keys, so that later commands on this machine need
- * no flag for them. A note has addresses and paths, and no secret.
- */
 
 
 
 
 
 
-/** The names of the files in a folder of keys, as docs/manual-setup.md has them. */
 const KEY_FILE_NAMES = {
     'ssh-private-key': 'etcd-deploy',
     'ssh-certificate': 'etcd-deploy-cert.pub',
@@ -1929,7 +1848,6 @@ const KEY_FILE_NAMES = {
     'etcd-password': 'etcd-password',
     'user-passwords': 'user-passwords',
 };
-/** The inputs whose files a note names, if `init` was given them as files. */
 const NOTED_INPUTS = [
     'ssh-private-key',
     'ssh-certificate',
@@ -1939,12 +1857,7 @@ const NOTED_INPUTS = [
     'client-key',
     'etcd-password',
 ];
-/** Returns the folder of the notes, which also has the folders of keys unless `--keys-dir` named others. */
 const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-/**
- * Writes a note as `FIRST-ADDRESS.json`, with a number if that name is taken. Only warns if it cannot,
- * because workflows do not need it.
- */
 const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
     const notes = keyNotesFolder(env);
     let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
@@ -1996,11 +1909,6 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 
 
 
-/**
- * Logs in to every host, and returns the sessions and their known_hosts lines. At an unknown host key it
- * disconnects before the login, asks the user to confirm the fingerprint, and tries again. A changed or
- * revoked key cannot be confirmed. If sudo needs a password, it asks for one. Throws Failure.
- */
 const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, dialog, keepSecret }) => {
     const { members, ssh } = desired;
     const auth = {
@@ -2054,7 +1962,6 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
         }
     }
 };
-/** Returns an empty password if there is no terminal. */
 const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
     text: 'Password for sudo on the hosts (it is not stored)',
     kind: 'secret',
@@ -2079,20 +1986,16 @@ const confirmKeys = async (keys, dialog) => {
         text: 'Do all of them match? (yes/no)',
         suggested: '',
         check: (text) => {
-            if (!/^(?:yes|no?)$/i.test(text))
+            if (!/^(?:y|yes|no?)$/i.test(text))
                 throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
         },
     });
-    if (answer.toLowerCase() !== 'yes')
+    if (!/^y/i.test(answer))
         throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
             what: 'the host keys were not confirmed',
             next: 'check the addresses, and find out who answers there',
         });
 };
-/**
- * Returns known_hosts text with one unhashed line for each key that `knownHosts` trusts for one of the
- * targets.
- */
 const knownHostsFor = (targets, knownHosts) => {
     const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
     const lines = targets.flatMap(({ host, port }) => {
@@ -2125,13 +2028,7 @@ const knownHostsFor = (targets, knownHosts) => {
 
 
 const VALID_DAYS = 3650;
-/** keyCertSign and cRLSign are bits 5 and 6 (RFC 5280 4.2.1.3). */
 const CA_KEY_USAGE = 0b0000_0110;
-/**
- * Creates a key and a self-signed CA certificate for 3650 days, like those that docs/manual-setup.md creates
- * with openssl. Its validity begins a day early, because the clocks of runners and hosts may be behind this
- * machine's.
- */
 const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
     const { publicKey, privateKeyPem } = await (0,_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .generateKey */ .rh)(keyType);
     const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
@@ -2151,4 +2048,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

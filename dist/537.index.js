@@ -37,9 +37,7 @@ var host_notices = __webpack_require__(50479);
 // EXTERNAL MODULE: ./src/report/publish.ts + 2 modules
 var publish = __webpack_require__(59834);
 ;// CONCATENATED MODULE: ./src/report/compare-plans.ts
-/** Compares two plans in their JSON form by what they do. */
 
-/** Text for people, which any release may reword. */
 const WORDING = [
     'summary',
     'reason',
@@ -53,11 +51,8 @@ const WORDING = [
     'what',
     'detail',
 ];
-/** These repeat the file hashes and the stages, in a form that differs between releases. */
 const DERIVED = ['diff', 'anew', 'restartsNext'];
-/** Every release reports these fields, and omits them only when they are empty. */
 const EMPTY_FIELDS = { files: [], later: [] };
-/** Compares the plan of a report with the one that was made again from its recorded facts. */
 const comparePlans = (reported, replayed) => {
     const differences = [];
     const unreported = new Set();
@@ -107,10 +102,6 @@ var report_recorded = __webpack_require__(35156);
 
 
 
-/**
- * Plans again from a report's recorded facts, without any connection. Returns lines with the plan and its
- * differences from the reported one. Throws Failure if no plan can be made from the text.
- */
 const replay = (text) => {
     const report = parseReport(text);
     try {
@@ -187,13 +178,8 @@ var src_text = __webpack_require__(48992);
 
 
 
-/** Exit statuses. 0 means that the plan is the same. */
 const DIFFERS = 1;
 const NO_REPORT = 2;
-/**
- * Runs `etcd-deploy replay REPORT`: plans again from the report's record, and prints the plan and any
- * differences. Returns the exit status.
- */
 const replayFile = (path) => {
     try {
         const { lines, same } = replay(readReport(path));
@@ -228,7 +214,7 @@ const readReport = (path) => {
 
 /***/ }),
 
-/***/ 1005:
+/***/ 2473:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -237,13 +223,16 @@ __webpack_require__.r(__webpack_exports__);
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   deploy: function() { return /* binding */ deploy; },
-  mustBeWithoutAlarms: function() { return /* binding */ mustBeWithoutAlarms; },
   planOrFinishDeploy: function() { return /* binding */ planOrFinishDeploy; },
-  progressGuard: function() { return /* binding */ progressGuard; },
-  retryWhileBlocked: function() { return /* binding */ retryWhileBlocked; },
   showDeployPlan: function() { return /* binding */ showDeployPlan; }
 });
 
+// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
+var why_it_failed = __webpack_require__(67443);
+// EXTERNAL MODULE: ./src/run/observation.ts
+var observation = __webpack_require__(14975);
+// EXTERNAL MODULE: ./src/run/run.ts
+var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/apply/context.ts
 var context = __webpack_require__(98655);
 // EXTERNAL MODULE: ./src/cluster/observed-host.ts
@@ -256,8 +245,6 @@ var table = __webpack_require__(85541);
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/stage.ts
@@ -270,24 +257,132 @@ var adopted = __webpack_require__(56266);
 var hosts = __webpack_require__(7234);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
-// EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
-var steps = __webpack_require__(14780);
+// EXTERNAL MODULE: ./src/run/load-executors.ts
+var load_executors = __webpack_require__(27690);
+// EXTERNAL MODULE: ./src/run/deploy/credentials.ts
+var credentials = __webpack_require__(82759);
+;// CONCATENATED MODULE: ./src/run/deploy/requirements.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const requireDeployToPass = async (run, observed, plan) => {
+    requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(plan));
+    const { missingKeyWarning } = run.inputs;
+    if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
+        run.ci.warning(missingKeyWarning);
+    mustBeWithoutAlarms(observed, plan);
+    if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
+        for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
+            run.ci.warning(warning);
+    await checkReleases(run, plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
+};
+const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
+const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
+    if ((0,stage/* membersIn */.Jp)(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0)
+        return;
+    const findings = (0,alarms/* alarmFindings */.u)(cluster);
+    if (findings.length === 0)
+        return;
+    throw new failure/* Failure */.HR({
+        what: 'the cluster is not healthy, and would not be after a deploy',
+        state: 'nothing was changed on any host',
+        next: failure/* FIX_LISTED_PROBLEMS */.LR,
+        each: findings.map(blocked/* describeFinding */.jb),
+        problems: (0,blocked/* findingsAsProblems */.bG)(findings),
+        kinds: (0,failure/* kindsOf */.tG)(findings),
+    });
+};
+const checkReleases = async (run, plan, { observed, next, state }) => {
+    const archivesIn = (stages) => stages
+        .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+        .map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w)(observed, { name: member }).machine }));
+    const fetched = archivesIn(next);
+    const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
+    if (archives.length === 0)
+        return;
+    const materials = (await (0,load_executors/* loadExecutors */.P)()).makeMaterials(run);
+    await run.part('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
+        throw (0,context/* withState */.Q2)(error, state);
+    }));
+};
+const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
+    const problems = [
+        (0,adopted/* runsWithoutCa */.PZ)(hosts) ? undefined : inputs.missingCa,
+        needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+    ].filter((problem) => problem !== undefined);
+    if (problems.length === 0)
+        return;
+    if (!progress.changed)
+        progress.hasInvalidInput = true;
+    const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host';
+    throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, state));
+};
+const needsSigner = (inputs, hosts, stages) => {
+    const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
+    return !isTheirs || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* triesCertificates */.i)({ inputs }, stages);
+};
+const MAX_ATTEMPTS = 3;
+const progressGuard = () => {
+    const done = new Map();
+    return (stages) => {
+        const essence = (0,digest/* workFingerprint */.Y3)(stages);
+        const times = done.get(essence) ?? 0;
+        if (times === MAX_ATTEMPTS) {
+            throw new failure/* Failure */.HR({
+                what: 'the planned changes were made, but the same changes are still needed',
+                ...(0,failure/* retryAfter */.P9)('check the journals of all members'),
+            });
+        }
+        done.set(essence, times + 1);
+    };
+};
+
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
+var make_plan = __webpack_require__(80358);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
+;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
+
+
+const MAX_OBSERVATIONS = 4;
+const RETRY_MS = 2000;
+const observeUntilSettled = async (observe) => {
+    let last = await observe();
+    const { ci, signal, startedAt: now } = last.run;
+    await retryWhileBlocked(last.observed, (seen) => (0,make_plan/* planRun */.nY)(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked', async () => {
+        ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
+        await (0,abort/* pause */.v7)(RETRY_MS, signal);
+        last = await observe();
+        return last.observed;
+    });
+    return last;
+};
+const retryWhileBlocked = async (seen, isBlocked, again) => {
+    let observed = seen;
+    for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed); attempts++) {
+        observed = await again();
+    }
+    return observed;
+};
+const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
+
 // EXTERNAL MODULE: ./src/run/backup/snapshots.ts
 var snapshots = __webpack_require__(38941);
 // EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
 var client_files = __webpack_require__(85904);
-// EXTERNAL MODULE: ./src/run/ending/why-it-failed.ts
-var why_it_failed = __webpack_require__(67443);
-// EXTERNAL MODULE: ./src/run/lazy.ts
-var lazy = __webpack_require__(33543);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/run/observation.ts
-var observation = __webpack_require__(14975);
-// EXTERNAL MODULE: ./src/run/run.ts
-var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
 var cluster_addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -298,6 +393,8 @@ var cluster_member = __webpack_require__(16918);
 var network = __webpack_require__(26256);
 // EXTERNAL MODULE: ./src/observe/gateway.ts
 var gateway = __webpack_require__(59594);
+// EXTERNAL MODULE: ./src/plan/tls/steps.ts + 1 modules
+var steps = __webpack_require__(14780);
 ;// CONCATENATED MODULE: ./src/run/deploy/connected-clients.ts
 
 
@@ -305,10 +402,16 @@ var gateway = __webpack_require__(59594);
 
 
 
-/**
- * Logs the clients that are connected now, to help find all of them before a change that may lock some out.
- * `unknown` is a clause on what the list cannot show. Never rejects.
- */
+
+
+const unknownAboutClients = ({ inputs }, observed, plan) => {
+    if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
+        return 'etcd does not report which CA they use';
+    if ((0,steps/* openTlsSteps */.rD)(inputs.desired, observed).includes('close'))
+        return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
+    const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
+    return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
+};
 const logConnectedClients = async (run, sites, unknown) => {
     const { desired } = run.inputs;
     const { members } = desired;
@@ -318,7 +421,6 @@ const logConnectedClients = async (run, sites, unknown) => {
         run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`);
     }
 };
-/** Lists a member's clients other than members: remote ones by address, local ones by program name. */
 const describeClients = ({ addresses, programs }, members) => {
     const own = [...members.flatMap(cluster_addresses/* allAddressesOf */.dG), '127.0.0.1', '::1'];
     const others = addresses.filter((address) => !own.includes(address));
@@ -326,10 +428,8 @@ const describeClients = ({ addresses, programs }, members) => {
     return [...others, ...here].join(', ') || 'only members';
 };
 
-// EXTERNAL MODULE: ./src/run/deploy/credentials.ts
-var credentials = __webpack_require__(82759);
-// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 1 modules
-var decide = __webpack_require__(32384);
+// EXTERNAL MODULE: ./src/run/deploy/decide.ts + 2 modules
+var decide = __webpack_require__(66394);
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -346,10 +446,9 @@ var versions = __webpack_require__(80572);
 var upgrade_evidence = __webpack_require__(92694);
 // EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
-var host_collector = __webpack_require__(45591);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts
+var host_collector = __webpack_require__(49506);
 ;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
-/** Gathers how the upgraded members have fared, while an upgrade is unfinished. */
 
 
 
@@ -361,10 +460,6 @@ var host_collector = __webpack_require__(45591);
 
 
 
-/**
- * Adds the history of each member that runs a later version than another member, or that `done`, the previous
- * step of this run, has upgraded. Otherwise it asks no host.
- */
 const withHistories = async (observed, sites, done) => {
     const members = memberVersions(observed);
     const upgraded = members.filter(({ version }) => version === done?.upgrade?.to || members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)));
@@ -378,7 +473,6 @@ const withHistories = async (observed, sites, done) => {
     return histories.length === 0 ? observed : { ...observed, histories };
 };
 const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
-/** Checks the health once, and shows it with the histories. None of this is part of the plan's digest. */
 const showUpgradeEvidence = async (run, sites, observed) => {
     const { histories } = observed;
     if (histories === undefined)
@@ -404,7 +498,6 @@ const showUpgradeEvidence = async (run, sites, observed) => {
     for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
         run.ci.info(line);
 };
-/** The check is about the present cluster. The inputs may also ask for other members, addresses or ports. */
 const membersAsTheyAre = (desired, { hosts, cluster }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name);
     const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
@@ -424,6 +517,8 @@ const healthOf = (member, { findings, endpoints }) => {
     };
 };
 
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/host/as-member.ts
@@ -437,9 +532,6 @@ var ask = __webpack_require__(33309);
 // EXTERNAL MODULE: ./src/report/steps.ts
 var report_steps = __webpack_require__(70021);
 ;// CONCATENATED MODULE: ./src/run/deploy/verify-tls.ts
-/**
- * Inspects the members at the end of a deploy with `tls`, to check that they serve what that input asks for.
- */
 
 
 
@@ -452,7 +544,7 @@ var report_steps = __webpack_require__(70021);
 
 
 
-/** Returns the sockets of a member's client and peer ports, except one on loopback that is to stay plain. */
+
 const socketsThatNeedTls = ({ etcd }, member, host) => {
     const settings = (0,settings_settings/* knownSettings */.Xd)(host) ?? [];
     const forClients = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls');
@@ -469,7 +561,6 @@ const socketsThatNeedTls = ({ etcd }, member, host) => {
     }));
     return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
 };
-/** Tries plain HTTP at each of the sockets, from the member's own host. */
 const seePlainHttpEnded = async (site, sockets) => {
     const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* throughDetours */.O4)(site.detours, address), port }));
     const answers = await (0,connections/* askWithoutTls */.r)(site, ways);
@@ -479,7 +570,6 @@ const seePlainHttpEnded = async (site, sockets) => {
         unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
     };
 };
-/** Asks a member with TLS at its client port, unless the health check has done that. */
 const seeTlsServed = async (site, { clientUrl }) => {
     if (!(0,cluster_member/* isPlainUrl */.Aj)(clientUrl))
         return { faults: [], unchecked: [] };
@@ -489,10 +579,6 @@ const seeTlsServed = async (site, { clientUrl }) => {
     const status = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, ask/* STATUS */.XQ);
     return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
 };
-/**
- * Throws Failure unless every member serves clients with TLS and, for `tls: only`, answers no plain HTTP.
- * Adds to the verdict what could not be checked. Asks nothing if `tls` is not set.
- */
 const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
     const { tls } = desired;
     if (tls === undefined)
@@ -513,13 +599,82 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
             kinds: ['tls-not-in-force'],
         });
     }
-    const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => `${name}: could not check ${what}`)));
+    const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,member_sentence/* ofMember */.mB)(name, `could not check ${what}`))));
     for (const note of notes)
         ci.info(note);
     if (notes.length === 0)
         ci.info(`every member serves TLS${tls === 'only' ? ', and refuses plain HTTP from the network' : ''}`);
     else if (progress.verdict)
         progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
+};
+
+;// CONCATENATED MODULE: ./src/run/deploy/step.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const planStep = async (seen, previous) => {
+    const { run, sites } = seen;
+    const { operation, mode } = run.inputs.desired;
+    requireCaInputs(run, seen.observed);
+    if (mode === 'do')
+        await seen.readAhead?.start(run, seen.observed);
+    const observed = operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed;
+    if (mode === 'plan')
+        await showUpgradeEvidence(run, sites, observed);
+    const planned = (0,decide/* planFrom */.MI)(run, observed);
+    const takesSnapshot = planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(planned.plan), 'snapshot').length > 0;
+    if (!takesSnapshot)
+        return { observed, planned };
+    const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
+    return { observed: withSnapshots, planned: (0,decide/* planFrom */.MI)(run, withSnapshots) };
+};
+const approveStep = async ({ run, sites }, { observed, planned }, previous) => {
+    const decision = (0,decide/* decideNextStep */.Ay)(run, observed, previous, planned);
+    const unknown = previous ? undefined : unknownAboutClients(run, observed, decision.plan);
+    if (unknown !== undefined)
+        await logConnectedClients(run, sites, unknown);
+    return decision;
+};
+const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
+const newStepApplier = () => {
+    const mustProgress = progressGuard();
+    const undone = [];
+    return async (seen, { plan, target, isPublished }, previous) => {
+        const { observed, readAhead } = seen;
+        const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
+        const untouched = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
+        mustProgress(stages);
+        requireCaInputs(seen.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
+        if (isPublished)
+            await checkReleases(seen.run, plan, { observed, next: stages, state: untouched });
+        const run = (0,run_run/* runFor */.PJ)(seen.run, target);
+        const sites = (0,locate_sites/* sitesForStep */.wp)(seen.sites, { target, stages, observed });
+        const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites, readAhead });
+        if (stages.length > 0 || hasAbandonedFiles(observed)) {
+            const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
+            const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, { target, stages, observed });
+            const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
+            await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
+        }
+        run.progress.applied = [...(run.progress.applied ?? []), ...stages];
+        return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length };
+    };
+};
+const verifyAndFinish = async ({ run, sites, observed, checks }) => {
+    await checks.close();
+    await requireTlsAsAsked(run, sites, observed);
+    await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
 
 ;// CONCATENATED MODULE: ./src/run/deploy/deploy.ts
@@ -529,146 +684,37 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 
 
 
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-/** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
-const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
-/**
- * Throws Failure if an alarm is raised that the plan does not disarm. A deploy without restarts would go
- * ahead and end with an unhealthy cluster, so `plan` must fail too. A plan that starts stopped members or
- * unblocks `defrag` passes with a warning, because the alarm cannot be cleared before that.
- */
-const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
-    if ((0,stage/* membersIn */.Jp)(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0)
-        return;
-    const findings = (0,alarms/* alarmFindings */.u)(cluster);
-    if (findings.length === 0)
-        return;
-    throw new failure/* Failure */.HR({
-        what: 'the cluster is not healthy, and would not be after a deploy',
-        state: 'nothing was changed on any host',
-        next: failure/* FIX_LISTED_PROBLEMS */.LR,
-        each: findings.map(blocked/* describeFinding */.jb),
-        problems: (0,blocked/* findingsAsProblems */.bG)(findings),
-        kinds: (0,failure/* kindsOf */.tG)(findings),
-    });
-};
-/**
- * Fetches and checks, on the runner, the releases that any step of a plan needs. Leaves out those that the
- * stages in `next` fetch anyway. Throws Failure, with `state` as the state of the hosts.
- */
-const checkReleases = async (run, plan, { observed, next, state }) => {
-    const archivesIn = (stages) => stages
-        .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
-        .map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w)(observed, { name: member }).machine }));
-    const fetched = archivesIn(next);
-    const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
-    if (archives.length === 0)
-        return;
-    const materials = (await (0,lazy/* loadExecutors */.P)()).makeMaterials(run);
-    await run.part('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
-        throw (0,context/* withState */.Q2)(error, state);
-    }));
-};
-const MAX_OBSERVATIONS = 4;
-const RETRY_MS = 2000;
-const observeUntilSettled = async (observe) => {
-    let last = await observe();
-    const { ci, signal, startedAt: now } = last.run;
-    await retryWhileBlocked(last.observed, (seen) => (0,make_plan/* planRun */.nY)(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked', async () => {
-        ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
-        await (0,abort/* pause */.v7)(RETRY_MS, signal);
-        last = await observe();
-        return last.observed;
-    });
-    return last;
-};
-/**
- * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
- * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
- */
-const retryWhileBlocked = async (seen, isBlocked, again) => {
-    let observed = seen;
-    for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed); attempts++) {
-        observed = await again();
-    }
-    return observed;
-};
-const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
-/** Checks whether a dead run has left files, which a deploy removes without a stage. */
-const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
-/** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
-const MAX_ATTEMPTS = 3;
-/**
- * Returns a check that is called with the stages of each step, and throws Failure when it gets the same ones
- * for the fourth time.
- */
-const progressGuard = () => {
-    const done = new Map();
-    return (stages) => {
-        const essence = (0,digest/* workFingerprint */.Y3)(stages);
-        const times = done.get(essence) ?? 0;
-        if (times === MAX_ATTEMPTS) {
-            throw new failure/* Failure */.HR({
-                what: 'the planned changes were made, but the same changes are still needed',
-                ...(0,failure/* retryAfter */.P9)('check the journals of all members'),
-            });
+const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withObserver(asked, async (observe) => {
+    const apply = newStepApplier();
+    for (let previous;;) {
+        const seen = await observeUntilSettled(observe);
+        const decision = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
+            const proposal = await planStep(seen, previous);
+            return approveStep(seen, proposal, previous);
+        });
+        const step = await apply(seen, decision, previous);
+        if (step.wasCleanup)
+            continue;
+        if (decision.target.isFinal) {
+            await verifyAndFinish(step);
+            return recordRemaining(seen.run, decision.plan);
         }
-        done.set(essence, times + 1);
-    };
-};
-/**
- * Shows what `deploy` or `defrag` would do, with the digest for `expect-plan`, and fetches the releases that
- * it needs. Changes no host and holds no lock: changes of another run show in the digest. Throws Failure if
- * the operation would refuse, or end with an unhealthy cluster.
- */
+        previous = decision;
+    }
+});
 const showDeployPlan = (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
     const seen = await observe();
     recordRemaining(seen.run, (await showPlanOf(seen)).plan);
 });
-const showPlanOf = async ({ run, sites, observed }) => {
-    requireCaInputs(run, observed);
-    const decided = await run.part('Plan', () => decideAndLogClients(run, sites, observed));
-    requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(decided.plan));
-    const { missingKeyWarning } = run.inputs;
-    if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(decided.plan)))
-        run.ci.warning(missingKeyWarning);
-    mustBeWithoutAlarms(observed, decided.plan);
-    if ((0,stage/* membersIn */.Jp)(decided.plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
-        for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
-            run.ci.warning(warning);
-    await checkReleases(run, decided.plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
-    return decided;
+const showPlanOf = async (seen) => {
+    const decision = await seen.run.part('Plan', async () => approveStep(seen, await planStep(seen)));
+    await requireDeployToPass(seen.run, seen.observed, decision.plan);
+    return decision;
 };
 const recordRemaining = ({ inputs, progress }, { remaining = [], openEnd }) => {
     if (inputs.desired.operation === 'deploy' && openEnd === undefined)
         progress.remaining = remaining;
 };
-/**
- * Shows the plan of a deploy. If the plan leaves nothing to do on any host, so that no lock is needed,
- * finishes the deploy from the same observation, as the run that `begin` returns. Returns whether it finished
- * the deploy. Throws Failure.
- */
 const planOrFinishDeploy = async (planning, begin) => {
     let isFinished = false;
     await (0,observation/* withCluster */.Bq)(planning, async (observe) => {
@@ -683,100 +729,6 @@ const planOrFinishDeploy = async (planning, begin) => {
         isFinished = true;
     });
     return isFinished;
-};
-/**
- * Brings the hosts to the state that the inputs describe, for `deploy` and `defrag`, and ends with the health
- * check and any client certificates. Each round observes the hosts, plans the next step, compares it with the
- * plan that was shown, and carries it out. Throws Failure.
- */
-const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withObserver(asked, async (observe) => {
-    const mustProgress = progressGuard();
-    const undone = [];
-    for (let done;;) {
-        const { run, observed, timeReads, ...seen } = await observeUntilSettled(observe);
-        requireCaInputs(run, observed);
-        const earlyProbe = await (0,final_checks/* readWhilePlanning */.h)(run, seen.sites, observed, seen.recentReads);
-        const title = done === undefined ? 'Plan' : 'Plan the rest';
-        const decided = await run.part(title, () => decideAndLogClients(run, seen.sites, observed, done));
-        const stages = (0,stage/* stagesBeforeReplan */.tX)(decided.plan.stages);
-        const step = { target: decided.target, stages, observed };
-        const [sites, cleanupSites] = [(0,locate_sites/* sitesForStep */.wp)(seen.sites, step), (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, step)];
-        const onlyLeftovers = stages.length < decided.plan.stages.length;
-        mustProgress(stages);
-        const untouched = (0,blocked/* describeStateBeforeStep */.OE)(done?.plan);
-        requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(decided.plan));
-        if (decided.isPublished)
-            await checkReleases(run, decided.plan, { observed, next: stages, state: untouched });
-        const stepRun = (0,run_run/* runFor */.PJ)(run, decided.target);
-        const end = (0,final_checks/* finalChecks */.e)(stepRun, { plan: decided.plan, observed, sites, earlyProbe, timeReads });
-        if (stages.length > 0 || hasAbandonedFiles(observed)) {
-            const { applyStep } = await (0,lazy/* loadExecutors */.P)();
-            const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
-            await applyStep(stepRun, { ...hosts, plan: decided.plan, stages, verify: end.verify });
-        }
-        run.progress.applied = [...(run.progress.applied ?? []), ...stages];
-        if (onlyLeftovers)
-            continue;
-        if (decided.target.isFinal) {
-            await end.close();
-            await requireTlsAsAsked(stepRun, sites, observed);
-            await (0,client_files/* issueClientCertificates */.d)(stepRun, sites);
-            return recordRemaining(run, decided.plan);
-        }
-        done = decided;
-    }
-});
-/**
- * Throws Failure if a run lacks `ca-cert`, or a deploy has nothing to sign certificates with. This action's
- * own clusters always need both, so that a lost secret shows long before a certificate is due. Other tools'
- * clusters need `ca-cert` only if they have a CA, and a signer only if `stages` issue a certificate.
- */
-const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
-    const problems = [
-        (0,adopted/* runsWithoutCa */.PZ)(hosts) ? undefined : inputs.missingCa,
-        needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
-    ].filter((problem) => problem !== undefined);
-    if (problems.length === 0)
-        return;
-    if (!progress.changed)
-        progress.hasInvalidInput = true;
-    const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host';
-    throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, state));
-};
-const needsSigner = (inputs, hosts, stages) => {
-    const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
-    return !isTheirs || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* triesCertificates */.i)({ inputs }, stages);
-};
-/**
- * Decides the first step of a run. If it takes a snapshot, plans again with the stored snapshots, so that the
- * plan can name the older ones to delete. Later steps delete none, because the host of their snapshot is not
- * known yet.
- */
-const decideFirstStep = async (run, sites, observed) => {
-    const planned = (0,decide/* planFrom */.MI)(run, observed);
-    return planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)(planned.plan.stages, 'snapshot').length > 0
-        ? (0,decide/* decideNextStep */.Ay)(run, { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) })
-        : (0,decide/* decideNextStep */.Ay)(run, observed, undefined, planned);
-};
-const decideAndLogClients = async (run, sites, seen, done) => {
-    const { operation, mode } = run.inputs.desired;
-    const observed = operation === 'deploy' ? await withHistories(seen, sites, done?.plan) : seen;
-    if (mode === 'plan')
-        await showUpgradeEvidence(run, sites, observed);
-    const decided = done ? (0,decide/* decideNextStep */.Ay)(run, observed, done) : await decideFirstStep(run, sites, observed);
-    const unknown = done ? undefined : unknownAboutClients(run, observed, decided.plan);
-    if (unknown !== undefined)
-        await logConnectedClients(run, sites, unknown);
-    return decided;
-};
-/** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
-const unknownAboutClients = ({ inputs }, observed, plan) => {
-    if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
-        return 'etcd does not report which CA they use';
-    if ((0,steps/* openTlsSteps */.rD)(inputs.desired, observed).includes('close'))
-        return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
-    const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
-    return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
 };
 
 
@@ -798,7 +750,6 @@ const unknownAboutClients = ({ inputs }, observed, plan) => {
 
 
 
-/** Observes the members' data, and returns the ways to regain the quorum as facts for a failure. */
 const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { each = [], kinds = [] }) => {
     const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
     const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
@@ -824,4 +775,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -9,7 +9,6 @@ exports.modules = {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   H: function() { return /* binding */ remembered; }
 /* harmony export */ });
-/** Wraps a function so that it runs once for each argument. */
 const remembered = (make) => {
     const made = new Map();
     return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key);
@@ -38,7 +37,6 @@ const remembered = (make) => {
 
 
 
-/** A dangling symbolic link also counts as taken. */
 const isTaken = (path) => {
     try {
         (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
@@ -48,7 +46,6 @@ const isTaken = (path) => {
         return false;
     }
 };
-/** Returns the first of `NAME`, `NAME-2`, `NAME-3`, ... that is not in use: by default, as a path. */
 const firstUnused = (name, isUsed = isTaken) => {
     for (let number = 1;; number++) {
         const candidate = number === 1 ? name : `${name}-${number}`;
@@ -56,10 +53,6 @@ const firstUnused = (name, isUsed = isTaken) => {
             return candidate;
     }
 };
-/**
- * Writes all of the files or none, and replaces none but `changed`. A file that already has its text is left
- * alone. Throws Failure.
- */
 const writeNewFiles = (files, changed) => {
     const created = [];
     const create = (path, content, mode) => {
@@ -130,17 +123,12 @@ const writeNewFiles = (files, changed) => {
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
 /* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39039);
 /* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(73649);
-/**
- * The notes in which `init` keeps the places of a cluster's keys, so that later commands on this machine need
- * no flag for them. A note has addresses and paths, and no secret.
- */
 
 
 
 
 
 
-/** The names of the files in a folder of keys, as docs/manual-setup.md has them. */
 const KEY_FILE_NAMES = {
     'ssh-private-key': 'etcd-deploy',
     'ssh-certificate': 'etcd-deploy-cert.pub',
@@ -153,7 +141,6 @@ const KEY_FILE_NAMES = {
     'etcd-password': 'etcd-password',
     'user-passwords': 'user-passwords',
 };
-/** The inputs whose files a note names, if `init` was given them as files. */
 const NOTED_INPUTS = [
     'ssh-private-key',
     'ssh-certificate',
@@ -163,12 +150,7 @@ const NOTED_INPUTS = [
     'client-key',
     'etcd-password',
 ];
-/** Returns the folder of the notes, which also has the folders of keys unless `--keys-dir` named others. */
 const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-/**
- * Writes a note as `FIRST-ADDRESS.json`, with a number if that name is taken. Only warns if it cannot,
- * because workflows do not need it.
- */
 const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
     const notes = keyNotesFolder(env);
     let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
@@ -220,11 +202,6 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 
 
 
-/**
- * Logs in to every host, and returns the sessions and their known_hosts lines. At an unknown host key it
- * disconnects before the login, asks the user to confirm the fingerprint, and tries again. A changed or
- * revoked key cannot be confirmed. If sudo needs a password, it asks for one. Throws Failure.
- */
 const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, dialog, keepSecret }) => {
     const { members, ssh } = desired;
     const auth = {
@@ -278,7 +255,6 @@ const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, di
         }
     }
 };
-/** Returns an empty password if there is no terminal. */
 const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
     text: 'Password for sudo on the hosts (it is not stored)',
     kind: 'secret',
@@ -303,20 +279,16 @@ const confirmKeys = async (keys, dialog) => {
         text: 'Do all of them match? (yes/no)',
         suggested: '',
         check: (text) => {
-            if (!/^(?:yes|no?)$/i.test(text))
+            if (!/^(?:y|yes|no?)$/i.test(text))
                 throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
         },
     });
-    if (answer.toLowerCase() !== 'yes')
+    if (!/^y/i.test(answer))
         throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
             what: 'the host keys were not confirmed',
             next: 'check the addresses, and find out who answers there',
         });
 };
-/**
- * Returns known_hosts text with one unhashed line for each key that `knownHosts` trusts for one of the
- * targets.
- */
 const knownHostsFor = (targets, knownHosts) => {
     const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
     const lines = targets.flatMap(({ host, port }) => {
@@ -349,12 +321,10 @@ const knownHostsFor = (targets, knownHosts) => {
 
 
 const TIMEOUT_MS = 3000;
-/** Asks a member in two ways, because its status needs no quorum, and the member list needs no role. */
 const askClusterId = async (route) => {
     const status = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
     return status.ok ? status : (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH);
 };
-/** Returns the cluster ID that a member reports, or else the one in its WAL. Never rejects. */
 const readClusterId = async (site, { clientUrl }) => {
     const access = { endpoint: clientUrl, commandTimeoutMs: TIMEOUT_MS };
     const answer = await askClusterId({ run: (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdctlOn */ .z$)(site), access }).catch(() => undefined);
@@ -379,16 +349,10 @@ const readClusterId = async (site, { clientUrl }) => {
 /* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80945);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
-/** Completes the facts of members that were found, with those that the facts script must not read as root. */
 
 
 
-/**
- * Checks whether a member's whole layout is known: it is this action's own, or a search of the host has
- * worked it out. Only then may root read the member's data.
- */
 const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-/** Replaces what the times of an adopted member's files suggest with what their checksums show, if known. */
 const withRecordedChanges = (host, record) => {
     const { configChangedSince, ...adopted } = host.adopted;
     const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
@@ -399,10 +363,6 @@ const withRecordedChanges = (host, record) => {
         caChangedSince: (0,_cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
     };
 };
-/**
- * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
- * `unitHolds`, and removes that unit from `dormantEtcd`.
- */
 const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
     const { layout } = facts.adopted;
     const quotaBytes = layout.adopted?.quotaBytes;
@@ -416,11 +376,6 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
         dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
     };
 };
-/**
- * Adds what a search has shown of a member whose layout is unknown: who runs it, unless a service does. With
- * a toolkit, also sets `hasMemberData`, tools, certificates and quota, and asks the host for its free space,
- * which may throw Failure.
- */
 const withDiscoveredFacts = async (site, seen) => {
     const { discovery } = site;
     const host = discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen;
@@ -455,8 +410,8 @@ __webpack_require__.d(__webpack_exports__, {
   performDescribed: function() { return /* binding */ performDescribed; }
 });
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 7 modules
-var operations = __webpack_require__(66160);
+// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
+var operations = __webpack_require__(54236);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -489,9 +444,7 @@ var question = __webpack_require__(47170);
 
 
 
-/** `destroy` takes any ID as `confirm` from hosts that have none. */
 const ANY_CLUSTER_ID = '1';
-/** A backup needs no approval if it cannot delete more than usual. */
 const mayNeedApproval = (desired, given) => {
     if (desired.mode === 'plan')
         return false;
@@ -499,10 +452,6 @@ const mayNeedApproval = (desired, given) => {
         return cluster_operations/* OPERATIONS */.xb[desired.operation].reportsChange;
     return desired.members.length > 0 && (!desired.snapshot.isKeepOmitted || given.includes('remove-old-data'));
 };
-/**
- * Plans without a lock, asks if the plan changes something, and then carries out that plan and no other.
- * Throws Failure if it is not approved, or the hosts have changed meanwhile.
- */
 const performAfterApproval = async (inputs, approval) => {
     const { given, start } = approval;
     const asked = withConfirm(inputs.desired, given.includes('confirm') ? confirmOf(inputs.desired) : '');
@@ -536,10 +485,6 @@ const withConfirm = (desired, confirm) => ({
     ...(desired.destroy && { destroy: { ...desired.destroy, confirm } }),
     ...(desired.restore && { restore: { ...desired.restore, confirm } }),
 });
-/**
- * Checks whether a backup deletes a snapshot that it would keep by the `snapshot-keep` that the hosts have
- * recorded, or old data because of a flag. `remove-old-data` in the file is the cluster's own setting.
- */
 const deletesMoreThanUsual = ({ stages }, { recorded }, given) => {
     if (given.includes('remove-old-data') && (0,stage/* membersIn */.Jp)(stages, 'remove-old-data').length > 0)
         return true;
@@ -552,10 +497,6 @@ const deletesMoreThanUsual = ({ stages }, { recorded }, given) => {
         return deletes.length > usual.length;
     });
 };
-/**
- * Asks whether to carry out a plan, and throws Failure unless the answer is yes. Where `confirm` is needed
- * and not given, the person types its value instead.
- */
 const requireApproval = async (asked, shown, { prompt, clusterName }) => {
     const { summary, needsConfirm } = shown;
     const state = (0,blocked/* describeStateBeforeStep */.OE)();
@@ -585,7 +526,6 @@ const requireApproval = async (asked, shown, { prompt, clusterName }) => {
     if (answer.toLowerCase() !== toType.toLowerCase())
         throw refusal(`the answer was not ${toType}`);
 };
-/** Rewords a failure that speaks of `expect-plan` for a person who has answered a question instead. */
 const inWordsOfApproval = (error) => error instanceof failure/* Failure */.HR && error.facts.kinds?.includes(blocked/* PLAN_NOT_APPROVED */.mB)
     ? error.withFacts({
         what: 'the required change is not in the plan that was shown',
@@ -594,10 +534,6 @@ const inWordsOfApproval = (error) => error instanceof failure/* Failure */.HR &&
         nextRun: {},
     })
     : error;
-/**
- * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once
- * each, the lines and headings that the first has printed, and those that `shown` was told of.
- */
 const logWithoutRepeats = (ci) => {
     const printed = [];
     const wrap = (isNew) => {
@@ -652,23 +588,21 @@ var external_node_os_ = __webpack_require__(48161);
 var ci_open = __webpack_require__(49425);
 // EXTERNAL MODULE: ./src/ci/port.ts
 var port = __webpack_require__(27549);
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/etcd/api/etcdctl-call.ts
-/** The words that a user has typed for etcdctl. */
 
 
-/**
- * Takes `--endpoints` out of the words, because etcdctl would add them to the default, not replace it.
- * Throws Failure if there are no words, or a login is among them.
- */
-const readEtcdctlCall = (typed) => {
+
+const readEtcdctlCall = (typed, beforeDashes = []) => {
     if (typed.length === 0)
         throw new failure/* Failure */.HR({
             what: 'etcdctl gets only the arguments after --, and there are none',
-            next: 'write it as: etcd-deploy etcdctl [CLUSTER] -- member list',
+            next: `write it as: ${withDashes(beforeDashes) ?? 'etcd-deploy etcdctl [CLUSTER] -- member list'}`,
         });
     const [endpoints, words] = [[], []];
     const rest = [...typed];
@@ -693,9 +627,17 @@ const readEtcdctlCall = (typed) => {
         throw new failure/* Failure */.HR({ what: '--endpoints has no value', next: 'give it a URL, or leave it out' });
     return { endpoints: endpoints.join(',') || undefined, words: [...words, ...rest] };
 };
+const SAFE_SUBCOMMAND = /^(?:get|watch|del|member|endpoint|alarm|lease|compaction|defrag)$/;
+const SAFE_FLAG = /^(?:-w|--(?:prefix|keys-only|print-value-only|cluster|limit|rev|write-out))(?:=|$)/;
+const withDashes = (words) => {
+    const at = words.slice(0, 2).findIndex((word) => SAFE_SUBCOMMAND.test(word));
+    if (at < 0 || words.some((word) => word.startsWith('-') && !SAFE_FLAG.test(word)))
+        return undefined;
+    return (0,advised_command/* shell */.vf) `etcd-deploy etcdctl ${[...words.slice(0, at), '--', ...words.slice(at)]}`;
+};
 
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var read = __webpack_require__(57446);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
+var read = __webpack_require__(23475);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
@@ -708,8 +650,6 @@ var place = __webpack_require__(59252);
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/redact.ts
 var redact = __webpack_require__(20649);
-// EXTERNAL MODULE: ./src/advised-command.ts
-var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/health/rules/serving.ts
 var serving = __webpack_require__(62806);
 // EXTERNAL MODULE: ./src/host/as-member.ts
@@ -726,10 +666,9 @@ var for_queries = __webpack_require__(90254);
 var search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/runner-tools.ts + 2 modules
 var runner_tools = __webpack_require__(63840);
-// EXTERNAL MODULE: ./src/run/sessions.ts + 3 modules
-var sessions = __webpack_require__(2375);
+// EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
+var sessions = __webpack_require__(62853);
 ;// CONCATENATED MODULE: ./src/run/etcdctl.ts
-/** Runs a user's own etcdctl command against the cluster. */
 
 
 
@@ -742,11 +681,6 @@ var sessions = __webpack_require__(2375);
 
 
 const STATUS_MS = 2000;
-/**
- * Runs etcdctl on the host of a member or, with `endpoints`, on this machine, and returns its exit status.
- * If the call's `--endpoints` is the URL of one member, it runs on that one's host. Throws Failure if it
- * cannot be started, or is cut off.
- */
 const runUsersEtcdctl = async (run, call, streams) => {
     const { endpoints } = run.inputs.desired;
     if (endpoints.length > 0) {
@@ -769,10 +703,6 @@ const runUsersEtcdctl = async (run, call, streams) => {
         return (0,etcdctl/* attachEtcdctl */.f6)(site, call.endpoints ?? endpoint, call.words, streams);
     });
 };
-/**
- * Returns the first member that votes and sees a leader, and warns of those before it. Without one, returns
- * the first that answers at all, else the very first: etcdctl then says itself what is wrong.
- */
 const firstServing = async ({ ci }, candidates) => {
     if (candidates.length === 1)
         return candidates[0];
@@ -795,7 +725,6 @@ const firstServing = async ({ ci }, candidates) => {
     ci.warning(`no member sees a leader; etcdctl runs on ${chosen.site.member}`);
     return chosen;
 };
-/** Throws Failure if `expect-cluster-id` is set, unless each endpoint that answers is of it, and one does. */
 const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoints) => {
     const expected = desired.health.expectClusterId;
     if (expected === '')
@@ -823,7 +752,6 @@ var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 4 modules
 var found_inputs = __webpack_require__(92919);
 ;// CONCATENATED MODULE: ./src/terminal/etcdctl.ts
-/** The command `etcdctl`. Standard output belongs to etcdctl alone, and no results are written. */
 
 
 
@@ -839,11 +767,8 @@ var found_inputs = __webpack_require__(92919);
 
 
 
-/** The exit status if this program fails, as with ssh. etcdctl's own go from 1 to 6, and 128. */
 const OWN_FAILURE = 255;
-/** The time for closing connections and deleting temporary files after a signal. */
 const WIND_UP_MS = 2000;
-/** Runs etcdctl against the cluster, and ends the process with its exit status. */
 const etcdctlCommand = async (commandLine) => {
     const { env, stdout, stderr } = process;
     const keeper = (0,redact/* makeSecretRegistry */.yK)();
@@ -887,12 +812,11 @@ const etcdctlCommand = async (commandLine) => {
         await Promise.race([interrupted, (0,ci_open/* flushStreams */.k)([stdout, stderr], 2 ** 31 - 1)]);
     process.exit(code);
 };
-/** Reads the inputs as `status` does, and returns etcdctl's exit status. Throws Failure. */
 const connectAndRun = async (commandLine, around) => {
     const { env } = process;
     const { ci, keepSecret } = around;
     const startedAt = new Date();
-    const call = readEtcdctlCall(commandLine.passedOn ?? []);
+    const call = readEtcdctlCall(commandLine.passedOn ?? [], commandLine.beforeDashes);
     const source = (0,inputs_source/* collectInputTexts */.DD)({
         env,
         commandLine,
@@ -955,7 +879,6 @@ var wire = __webpack_require__(63529);
 // EXTERNAL MODULE: ./src/terminal/ssh-config.ts
 var ssh_config = __webpack_require__(14345);
 ;// CONCATENATED MODULE: ./src/terminal/identities.ts
-/** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
 
 
 
@@ -965,7 +888,6 @@ var ssh_config = __webpack_require__(14345);
 
 
 
-/** Returns the text of a file, or undefined if there is none. Throws Failure if it cannot be read. */
 const textIfThere = (path) => {
     try {
         return (0,source/* readTextFile */.Gu)(path);
@@ -978,7 +900,6 @@ const textIfThere = (path) => {
     }
 };
 const TRIES = 3;
-/** Asks for a key's passphrase until it fits. Undefined after an empty answer, or three wrong ones. */
 const askPassphraseOf = async (prompt, name, text) => {
     for (let tries = 0; tries < TRIES; tries++) {
         const passphrase = await prompt(`${tries > 0 ? 'That was wrong. ' : ''}Passphrase of ${name}: `, 'secret');
@@ -990,10 +911,8 @@ const askPassphraseOf = async (prompt, name, text) => {
     }
     return undefined;
 };
-/** The types that can be signed with. ssh2 has no hardware tokens. */
 const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/;
 const OPENSSH_MAGIC = 'openssh-key-v1\0';
-/** Returns the public key of a `.pub` file, or that which OpenSSH's format has in clear (PROTOCOL.key). */
 const publicKeyIn = (text = '') => {
     const [type, encoded = ''] = text.trim().split(' ');
     const listed = Buffer.from(encoded, 'base64');
@@ -1013,7 +932,6 @@ const publicKeyIn = (text = '') => {
         return undefined;
     }
 };
-/** Lists the usable keys and valid certificates of an agent, certificates first. */
 const readAgent = async (socket) => {
     if (socket === undefined)
         return { identities: [], problem: 'there is no SSH agent (SSH_AUTH_SOCK)' };
@@ -1034,7 +952,6 @@ const readAgent = async (socket) => {
     }
 };
 const isValid = (certificate) => certificate === undefined || (0,wire/* whySshCertificateUnusable */.dt)(certificate, new Date()) === undefined;
-/** Returns a function that finds the keys for a login. Each file and agent is read, and asked about, once. */
 const identityFinder = (finder) => {
     let lastQuestion = Promise.resolve();
     const inTurn = (ask) => (lastQuestion = lastQuestion.then(ask));
@@ -1056,7 +973,6 @@ const identityFinder = (finder) => {
         return { ...offer(), current: () => offer().forHost };
     };
 };
-/** Reads a key file. `inTurn` keeps two questions from being asked at once. */
 const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
     const file = { path, name: (0,ssh_config/* withTilde */.tQ)(path, env) };
     let text;
@@ -1092,10 +1008,6 @@ const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
     }));
     return file;
 };
-/**
- * Puts the keys for a login in order: the named files, the agent, the default files. Among files, those that
- * need no question come first. Each key is offered once, after its certificates.
- */
 const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
     const heldFor = ({ publicKey }) => agent.identities.filter((held) => publicKey?.equals(held.publicKey));
     const identitiesOf = (file) => {
@@ -1150,7 +1062,6 @@ const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
 
 
 
-/** Finds OpenSSH's default key files for a run that has no cluster file, no key input and no agent. */
 const findDefaultKeys = async (source, around) => {
     const { read, given } = source;
     const { env } = around;
@@ -1202,7 +1113,6 @@ var certificate = __webpack_require__(14839);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/terminal/kept-keys.ts
-/** The keys that `init` has left on this machine, and which of them belong to a cluster. */
 
 
 
@@ -1212,7 +1122,6 @@ var src_text = __webpack_require__(48992);
 
 
 
-/** Returns the paths at which these notes may have an input, the person's own files first. */
 const pathsOfKept = (notes, input) => [
     ...new Set(notes
         .flatMap(({ folder, files }) => [
@@ -1221,7 +1130,6 @@ const pathsOfKept = (notes, input) => [
     ])
         .flat()),
 ];
-/** Reads those files of an input that exist. Throws Failure if one cannot be read. */
 const readKept = (notes, input) => pathsOfKept(notes, input).flatMap((path) => {
     // A note may name a pipe, as `@<(command)` gives it, which means something else in every process.
     const text = isPlainFile(path) ? textIfThere(path) : undefined;
@@ -1235,7 +1143,6 @@ const isPlainFile = (path) => {
         return false;
     }
 };
-/** Returns a note from its text, or undefined if that is not one. A person may have edited it. */
 const parseKeyNote = (text, env) => {
     const { hosts, folder, files, user } = (0,src_text/* jsonFields */.yX)(text.trim());
     if (!Array.isArray(hosts) || typeof folder !== 'string')
@@ -1252,10 +1159,6 @@ const parseKeyNote = (text, env) => {
         ...(typeof user === 'string' && { user }),
     };
 };
-/**
- * Returns the notes of this machine, the newest first, and the files that are no notes. A folder of keys
- * without a note counts as one for the hosts in its name and its known_hosts.
- */
 const readKeyNotes = (env) => {
     const root = (0,key_notes/* keyNotesFolder */.TP)(env);
     const names = (0,external_node_fs_.statSync)(root, { throwIfNoEntry: false })?.isDirectory() ? (0,external_node_fs_.readdirSync)(root) : [];
@@ -1275,11 +1178,6 @@ const readKeyNotes = (env) => {
     });
     return { notes: [...notes, ...unnoted], damaged: written.flatMap(({ path, note }) => (note ? [] : path)) };
 };
-/**
- * Returns the notes of the cluster with these addresses and this `ca-cert`, which may be empty. One address
- * in common is enough, so hosts may be replaced, and the CA alone still finds them when all have been. Notes
- * that agree in both rule out the others, which are of an earlier cluster at these addresses or of a sibling.
- */
 const notesOfCluster = (addresses, caCert, env) => {
     const { notes, damaged } = readKeyNotes(env);
     const trusted = (0,certificate/* certificatesIn */.Yc)((0,secret_text/* cleanPem */.mE)(caCert)).map(({ pem }) => pem);
@@ -1297,10 +1195,6 @@ const isKeyOf = (certificates, text) => {
 // EXTERNAL MODULE: ./src/terminal/ssh-route.ts
 var ssh_route = __webpack_require__(61118);
 ;// CONCATENATED MODULE: ./src/terminal/find-keys.ts
-/**
- * Finds on this machine what a cluster of etcd-clusters.yml needs and neither the run nor the file gives:
- * keys, host keys, and the way to the hosts.
- */
 
 
 
@@ -1319,10 +1213,6 @@ var ssh_route = __webpack_require__(61118);
 
 
 
-/**
- * Completes the inputs of a cluster from the file. May ask for a passphrase. Throws Failure if ~/.ssh/config
- * cannot be followed, or a file that `init` has left cannot be read.
- */
 const findKeys = async (source, around) => {
     const isSaid = (name) => source.given.includes(name) || name in source.origins;
     const said = (name) => (isSaid(name) ? source.read(name) : '');
@@ -1359,10 +1249,6 @@ const findKeys = async (source, around) => {
         caKeyLack,
     };
 };
-/**
- * Finds the CA, the client's pair and the passwords. The CA's key is read only if the operation signs.
- * Returns where that key was looked for, if in vain. `plan` checks only whether its file exists.
- */
 const findCertificates = (search, source) => {
     const { said, isSaid, notes, texts, env } = search;
     const taken = [];
@@ -1424,7 +1310,6 @@ const findCertificates = (search, source) => {
         : wantsCaKey && texts['ca-key'] === undefined;
     return isKeyMissing ? `the key of ca-cert is not in ${lookedIn('ca-key')}` : undefined;
 };
-/** A plan never issues certificates. */
 const signsCertificates = ({ read, given }) => {
     const word = read('operation');
     if (!(0,operations/* isOperationWord */.kI)(word))
@@ -1433,7 +1318,6 @@ const signsCertificates = ({ read, given }) => {
     const hasClients = (0,operations/* isHealthCheck */.v9)(operation) && given.includes('client-certificates');
     return mode === 'do' && (operations/* OPERATIONS */.xb[operation].configuresMembers || hasClients);
 };
-/** Finds the route, the host keys and the SSH keys. Undefined if the run has no usable `hosts`. */
 const findLogins = async (search) => {
     const { said, notes, env } = search;
     // init writes no user into the file if it is the default. It is still the one that its key is for.
@@ -1462,10 +1346,6 @@ const tellRoute = ({ sources }, { stops, texts }) => {
     if (ignored.length > 0)
         sources.push(`ignoring in ${ssh_config/* SSH_CONFIG */.QR}: ${ignored.join(', ')}`);
 };
-/**
- * Finds the keys for each stop. A stop without any is still tried, because it may need none. A given
- * `ssh-private-key` is the only one for every stop that the inputs name.
- */
 const findSshKeys = async (search, stops) => {
     const { said, notes, env } = search;
     await askForGivenKey(search);
@@ -1511,10 +1391,6 @@ const askForGivenKey = async ({ said, prompt, texts }) => {
         return;
     texts['ssh-passphrase'] = (await askPassphraseOf(prompt, 'ssh-private-key', text))?.passphrase ?? '';
 };
-/**
- * Finds the host keys of each stop, in the files of `init` and of ssh. A given `ssh-known-hosts` is the only
- * source for every stop that the inputs name, also if ~/.ssh/config has another `HostName` for it.
- */
 const findHostKeys = (search, stops) => {
     const { said, isSaid, notes, env } = search;
     const given = (0,ssh/* cleanKnownHosts */.yw)(said('ssh-known-hosts'));
@@ -1543,7 +1419,6 @@ const findHostKeys = (search, stops) => {
     if (used.size > 0)
         search.sources.push(`host keys of ${[...used].join(', ')}`);
 };
-/** The `@revoked` lines of one known_hosts file count against the keys of all files. */
 const revocationsIn = (text) => text
     .split('\n')
     .filter((line) => line.trim().startsWith('@revoked') && (0,known_hosts/* parseKnownHosts */.uJ)(line).problems.length === 0);
@@ -1555,16 +1430,13 @@ var question = __webpack_require__(47170);
 
 
 
-/**
- * Finds the keys, says where, and returns the inputs with them. The run has to use `log`, because it may ask
- * for a passphrase. Throws Failure.
- */
 const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }) => {
     const { log, promptForKey } = promptingAmidWork(ci, (0,question/* promptOfProcess */.B)());
     const find = source.cluster ? findKeys : findDefaultKeys;
     const finding = find(source, { env: process.env, prompt: promptForKey, keepSecret });
     const { line, caKeyLack, ...found } = await (0,abort/* untilAborted */.Eu)(finding, signal);
-    if (line !== '')
+    // A mistyped argument has nothing to do with the keys.
+    if (line !== '' && source.problems.length === 0)
         (ci.aside ?? ci.info)(line);
     const inputs = parse(found.source, found.keyring);
     if (caKeyLack && source.read('operation') === 'plan') {
@@ -1574,10 +1446,6 @@ const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }) => {
     const missingKey = inputs.missingKey && caKeyLack && `${inputs.missingKey}; ${caKeyLack}`;
     return { log, inputs: missingKey ? { ...inputs, missingKey } : inputs };
 };
-/**
- * Returns a prompt that can be used while the run works, and a log whose progress line keeps off that
- * question. Ctrl-C there cancels the run, as it does anywhere else.
- */
 const promptingAmidWork = (ci, prompt) => {
     let isAsking = false;
     const log = { ...ci, progress: (line, ms) => void (isAsking || ci.progress(line, ms)) };
@@ -1620,7 +1488,6 @@ const promptingAmidWork = (ci, prompt) => {
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(1633);
 /* harmony import */ var _inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39039);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
-/** What ~/.ssh/config says about a host. OpenSSH itself reads it, with patterns, `Match` and `Include`. */
 
 
 
@@ -1630,9 +1497,7 @@ const promptingAmidWork = (ci, prompt) => {
 
 
 const SSH_CONFIG = '~/.ssh/config';
-/** The key files that ssh tries if no `IdentityFile` is set, without those of kinds that cannot be used. */
 const DEFAULT_KEY_FILES = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
-/** Options without effect here, each with the values for which that makes no difference. */
 const IGNORED = {
     BindAddress: [],
     BindInterface: [],
@@ -1642,9 +1507,7 @@ const IGNORED = {
     RevokedHostKeys: ['none'],
     StrictHostKeyChecking: ['ask', 'true'],
 };
-/** `Match exec` may run anything. */
 const TIMEOUT_MS = 10_000;
-/** Runs a command line that ends in `ssh -G`. Undefined if ssh is not installed. Throws Failure. */
 const askOpenSsh = ([program, ...words], env) => new Promise((resolve, reject) => {
     (0,node_child_process__WEBPACK_IMPORTED_MODULE_0__.execFile)(program, words, { env, timeout: TIMEOUT_MS }, (error, stdout, stderr) => {
         if (error?.code === 'ENOENT')
@@ -1662,7 +1525,6 @@ const askOpenSsh = ([program, ...words], env) => new Promise((resolve, reject) =
         resolve(options);
     });
 });
-/** Returns the name, number and home of this process's account. ssh takes them from there, not from $HOME. */
 const localAccount = () => {
     try {
         return (0,node_os__WEBPACK_IMPORTED_MODULE_3__.userInfo)();
@@ -1673,19 +1535,11 @@ const localAccount = () => {
     }
 };
 const NO_USER = 'etcd-deploy-no-user';
-/**
- * Checks whether the file sets a `User` for a host. `ssh -G` prints the local user if it does not, so it is
- * asked with another name as the last resort.
- */
 const setsUser = async (config, words, env) => {
     const script = `config=$1; shift; printf 'Include "%s"\\nUser ${NO_USER}\\n' "$config" | ssh -F /dev/stdin "$@"`;
     const options = await askOpenSsh(['sh', '-c', script, 'sh', config, ...words], env);
     return options?.get('user')?.[0] !== NO_USER;
 };
-/**
- * Returns the settings for a login. Its own user and port win over the file's. `usualUser` counts if neither
- * has a user; without it, the local user does, as in ssh. Throws Failure if ssh rejects the file.
- */
 const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser) => {
     const account = localAccount();
     const [home, config] = [(0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)('~', env), (0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_6__/* .expandTilde */ .X)(SSH_CONFIG, env)];
@@ -1747,15 +1601,10 @@ const sshSettingsFor = async ({ user, host, port, isBehindJump }, env, usualUser
             : Object.keys(IGNORED).filter((name) => all(name).some((value) => !IGNORED[name].includes(value))),
     };
 };
-/**
- * Asks ssh for the value of `%C`, because newer releases also hash the jump host (readconf.c,
- * ssh_connection_hash). Undefined for a release so old that `ssh -G` does not expand `ControlPath`.
- */
 const connectionHash = async (args, env) => {
     const options = await askOpenSsh(['ssh', '-o', 'ControlPath=%C', ...args], env);
     return options?.get('controlpath')?.find((path) => path !== '%C');
 };
-/** Returns the values of the `%` tokens in paths that follow from the login (ssh_config(5), TOKENS). */
 const pathTokens = ({ user, host, port }) => ({
     '%': '%',
     C: (0,node_crypto__WEBPACK_IMPORTED_MODULE_1__.createHash)('sha1').update(`${(0,node_os__WEBPACK_IMPORTED_MODULE_3__.hostname)()}${host}${port}${user}`).digest('hex'),
@@ -1767,7 +1616,6 @@ const pathTokens = ({ user, host, port }) => ({
     r: user,
     u: localAccount()?.username ?? '',
 });
-/** Returns the socket that `IdentityAgent` names: a path, a variable, or none. */
 const agentSocketOf = (option = 'SSH_AUTH_SOCK', env) => {
     if (option === 'none')
         return undefined;
@@ -1805,17 +1653,11 @@ const withTilde = (path, env) => {
 
 
 
-/** ssh would follow jump hosts that name each other for ever. */
 const MAX_JUMPS = 8;
 const parseAndKeepHostLine = (text) => {
     const parsed = (0,_inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseHostLine */ .O2)(text);
     return parsed.ok ? (0,_inputs_table_js__WEBPACK_IMPORTED_MODULE_5__/* .good */ .uw)({ ...parsed.value, text }) : parsed;
 };
-/**
- * Returns the route to the hosts. `read` gives only what the run or the file sets, which always wins.
- * Undefined without hosts, or if an input is malformed, which its own reader reports. Throws Failure if
- * ~/.ssh/config cannot be followed.
- */
 const findRoute = async (read, env) => {
     const lines = (0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(read('hosts'), parseAndKeepHostLine);
     const givenJumps = (0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_2__/* .parseList */ .E1)(read('ssh-jump'), _inputs_parse_host_js__WEBPACK_IMPORTED_MODULE_3__/* .parseSshTarget */ .vW);
@@ -1848,7 +1690,6 @@ const findRoute = async (read, env) => {
     };
     return { stops: [...jumps, ...hosts], texts };
 };
-/** Keeps the list's empty items in their places, so that they are still reported. */
 const replaceItems = (list, replacements) => {
     let next = 0;
     return (0,_inputs_list_js__WEBPACK_IMPORTED_MODULE_2__/* .itemsWithEmpty */ .m4)(list)
@@ -1859,7 +1700,6 @@ const withLogin = (line, target) => {
     const [address, ...words] = line.split(/\s/).filter((word) => word !== '' && !/^ssh=/i.test(word));
     return [address, `ssh=${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(target)}`, ...words].join(' ');
 };
-/** Returns the settings of a login, with its host in normal form. Throws Failure if that is not a host. */
 const stopAt = async (login, env, usualUser) => {
     const settings = await (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .sshSettingsFor */ .JH)(login, env, usualUser);
     const text = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .formatTarget */ .P4)(settings.target);
@@ -1873,7 +1713,6 @@ const usableLogin = (parsed, what) => {
 };
 const cannotFollow = (why, next) => new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({ what: `cannot follow ${_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .SSH_CONFIG */ .QR}`, why, state: 'no host was contacted', next });
 const SAY_THE_WAY = 'set ssh-jump or ssh-proxy-command, which takes precedence';
-/** A run has only one route, so this throws Failure if the hosts' routes differ. */
 const commonApproach = async (hosts, env) => {
     const wayOf = ({ proxyJump, proxyCommand }) => proxyJump.length > 0
         ? `through ${proxyJump.join(',')}`
@@ -1886,10 +1725,6 @@ const commonApproach = async (hosts, env) => {
     }
     return approachTo(hosts, env, 0);
 };
-/**
- * Returns the hosts' `ProxyCommand` without `%n` and `%k`, whose aliases only ~/.ssh/config knows. Throws
- * Failure if the hosts would need different commands.
- */
 const sharedProxyCommand = (hosts) => hosts[0].proxyCommand.replace(/%./g, (token) => {
     if (token !== '%n' && token !== '%k')
         return token;
@@ -1901,7 +1736,6 @@ const sharedProxyCommand = (hosts) => hosts[0].proxyCommand.replace(/%./g, (toke
     const options = token === '%k' ? 'HostName or HostKeyAlias' : 'HostName';
     throw cannotFollow(`the ProxyCommand for ${hosts[0].alias} has ${token}, which is not supported with ${options}`, SAY_THE_WAY);
 });
-/** Follows `ProxyJump` back to the first connection. As in ssh, only the first jump host's own way counts. */
 const approachTo = async (hosts, env, depth) => {
     const { proxyJump, alias } = hosts[0];
     if (proxyJump.length === 0)
@@ -1918,10 +1752,6 @@ const approachTo = async (hosts, env, depth) => {
     const before = await approachTo(jumps.slice(0, 1), env, depth + 1);
     return { jumps: [...before.jumps, ...jumps], command: before.command };
 };
-/**
- * Returns the lines of known_hosts that vouch for a stop, under the name by which it is reached. With
- * `underAlias`, the text may also list it by the name that the inputs have for it.
- */
 const hostKeyLines = (stop, knownHosts, underAlias = false) => {
     const { target, hostKeyAlias, alias } = stop;
     const listedAs = underAlias
@@ -1940,4 +1770,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

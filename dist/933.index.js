@@ -9,7 +9,6 @@ exports.modules = {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   H: function() { return /* binding */ remembered; }
 /* harmony export */ });
-/** Wraps a function so that it runs once for each argument. */
 const remembered = (make) => {
     const made = new Map();
     return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key);
@@ -29,8 +28,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/read.ts + 7 modules
-var inputs_read = __webpack_require__(57446);
+// EXTERNAL MODULE: ./src/inputs/read.ts + 6 modules
+var inputs_read = __webpack_require__(23475);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/markdown.ts
@@ -78,7 +77,6 @@ var columns = __webpack_require__(11197);
 // EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
 ;// CONCATENATED MODULE: ./src/fleet/overview.ts
-/** Builds one result, one page and one table from the reports of many clusters. Has no side effects. */
 
 
 
@@ -88,10 +86,8 @@ var format = __webpack_require__(56622);
 
 
 
-/** From the worst to the best. Only `red` fails the run. */
 const STATES = ['red', 'yellow', 'green'];
 const DAY_MS = 86_400_000;
-/** Evaluates each expected cluster from its reports. Reports of other clusters are left out. */
 const makeOverview = (expected, reports, now) => {
     const byCluster = new Map(expected.map(({ name }) => [name, []]));
     for (const summaries of reports.summaries.toSorted((a, b) => b.at - a.at))
@@ -104,10 +100,6 @@ const makeOverview = (expected, reports, now) => {
         unreadable: reports.unreadable,
     };
 };
-/**
- * Returns the reports that count: the newest of each operation. A plan gives way to a later run that carries
- * one out, and a check that found the cluster unhealthy to a later run that found it healthy.
- */
 const standingReports = (newestFirst) => {
     const seen = new Set();
     let isHealthySince = false;
@@ -120,7 +112,6 @@ const standingReports = (newestFirst) => {
         return !isReplaced && !isCured;
     });
 };
-/** Takes each fact from the newest report that tells it. */
 const judgeByReports = ({ name, wave, problem }, reports, now) => {
     const standing = standingReports(reports);
     const telling = (fact) => reports.find((summaries) => summaries[fact] !== undefined);
@@ -170,11 +161,9 @@ const judgeByReports = ({ name, wave, problem }, reports, now) => {
         runUrl: reports[0]?.runUrl ?? null,
     };
 };
-/** Returns the days that a report counted, less the whole days since. */
 const certificateDaysAt = (summaries, now) => summaries?.certificateDays === undefined
     ? undefined
     : summaries.certificateDays - Math.max(0, Math.floor((now.getTime() - summaries.at) / DAY_MS));
-/** A `deploy` that failed may have applied any part of its plan, so the drift is then unknown. */
 const driftOf = (summaries) => {
     if (summaries?.plan === undefined)
         return null;
@@ -200,9 +189,7 @@ const overviewHeadline = ({ clusters, unreadable }) => {
     const unread = unreadable.length === 0 ? '' : `; ${(0,src_text/* count */.U9)(unreadable.length, 'report')} cannot be used`;
     return `${(0,src_text/* count */.U9)(clusters.length, 'cluster')}: ${counts.join(', ')}${unread}`;
 };
-/** The most items that the last message of a run lists. */
 const MAX_ITEMS = 20;
-/** Returns the failure of an overview that has a red cluster or an unreadable report, else undefined. */
 const overviewFailure = (overview) => {
     const items = problemItems(overview);
     if (items.length === 0)
@@ -214,11 +201,9 @@ const problemItems = ({ clusters, unreadable }) => [
     ...sharedSentences(clusters, 'problems'),
     ...unreadable.map(({ path, why }) => `${path} cannot be used: ${why}`),
 ];
-/** Names some clusters, and counts the rest: "a, b, c, d, e and 4 more". */
 const someClusters = (names, shown = 5) => names.length <= shown + 1
     ? names.join(', ')
     : `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
-/** Lists each sentence once, after the clusters that it is about. */
 const sharedSentences = (rows, kind) => {
     const about = new Map();
     for (const row of rows)
@@ -245,9 +230,7 @@ const overviewCells = (row, now) => {
         row.reportedAt === null ? 'never' : ago(row.reportedAt),
     ];
 };
-/** Runs that are more recent than this, like those of `--all`, need no column for their age. */
 const RECENT_MS = 600_000;
-/** Returns the cells for a terminal by their headings, shorter than on the page. Unknown ones are null. */
 const compactCells = (row, now) => {
     const { health, certificateDaysLeft: days, backup, size, reportedAt } = row;
     const age = (time) => Math.max(0, Date.parse(now) - Date.parse(time));
@@ -265,7 +248,6 @@ const compactCells = (row, now) => {
         Reported: reportedAt === null ? 'never' : age(reportedAt) < RECENT_MS ? 'recently' : ago(reportedAt),
     };
 };
-/** Renders the table for a log, and below it why clusters are yellow. The failure says why they are red. */
 const overviewLines = ({ clusters, at }) => {
     const rows = clusters.map((row) => compactCells(row, at));
     const heading = Object.keys(rows[0] ?? {}).filter((title) => rows.some((row) => row[title] !== (title === 'Reported' ? 'recently' : null)));
@@ -275,9 +257,7 @@ const overviewLines = ({ clusters, at }) => {
     ];
 };
 const LIGHTS = { red: '\ud83d\udd34', yellow: '\ud83d\udfe1', green: '\ud83d\udfe2' };
-/** GitHub rejects a step summary above 1 MiB. */
 const MAX_PAGE_BYTES = 900 * 1024;
-/** Renders the overview as markdown. If the page would be too large, the best clusters are left out. */
 const overviewPage = (overview) => {
     const { clusters, at } = overview;
     const problems = problemItems(overview);
@@ -305,9 +285,7 @@ const overviewPage = (overview) => {
 
 
 
-/** The most jobs in a matrix of GitHub. */
 const MAX_MATRIX = 256;
-/** Returns the clusters of each wave, the lowest wave first, and within it in the order of the file. */
 const inWaves = (clusters) => {
     const waves = new Map();
     for (const cluster of clusters.toSorted((a, b) => a.wave - b.wave))
@@ -315,12 +293,7 @@ const inWaves = (clusters) => {
             waves.set(cluster.wave, [cluster]);
     return [...waves.values()];
 };
-/** Returns the names in each wave. A wave that is too large for a matrix becomes several lists. */
 const matrixLists = (clusters) => inWaves(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
-/**
- * Returns the problems of the clusters' inputs in the order of their lines, each once however many clusters
- * inherit it. What a run may still bring, such as keys, is not missed. `file.problems` are not repeated.
- */
 const checkClusters = (file, { env, readFile, now, warn }) => {
     const hostKeys = (0,memoize/* remembered */.H)(hostKeyChecker);
     const options = {
@@ -374,10 +347,8 @@ const checkClusters = (file, { env, readFile, now, warn }) => {
         rule: `${problem.rule}${file.clusters.length > 1 ? ` [${someClusters(clusters)}]` : ''}`,
     }));
 };
-/** The variables that decide where `~` is, and whether this is a pull request. */
 const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/;
 const isLeftToTheRun = (input, read) => table/* CREDENTIAL_INPUTS */.ms.includes(input) && read(input) === '';
-/** Returns the logins whose host keys a run would verify, and what the members take on their hosts. */
 const reachOf = (read) => {
     const form = (0,inputs_form/* openForm */.RL)(read);
     const [defaults, ports] = [(0,ssh/* readSshDefaults */.Bf)(form), (0,etcd/* readPorts */.xH)(form)];
@@ -397,7 +368,6 @@ const reachOf = (read) => {
     const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new';
     return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places };
 };
-/** Enters a cluster's places in `owners`. Returns a problem for each earlier cluster with one of them. */
 const claimPlaces = (cluster, places, owners) => {
     const clashes = new Map();
     for (const place of places) {
@@ -415,7 +385,6 @@ const claimPlaces = (cluster, places, owners) => {
         example: '',
     }));
 };
-/** Reads a text of host keys. Returns a function that gives its problems for some logins. */
 const hostKeyChecker = (given) => {
     const text = (0,ssh/* cleanKnownHosts */.yw)(given);
     const problemsOf = (check) => {
@@ -446,7 +415,6 @@ var clusters_file = __webpack_require__(62493);
 // EXTERNAL MODULE: ./src/report/json.ts
 var json = __webpack_require__(32794);
 ;// CONCATENATED MODULE: ./src/fleet/reports.ts
-/** Reads the JSON reports of other runs. They are foreign text: no field is trusted to have its type. */
 
 
 
@@ -455,18 +423,9 @@ var json = __webpack_require__(32794);
 
 
 const MAX_REPORT_BYTES = 16 * 1024 * 1024;
-/**
- * The maximum number of files and directories to inspect, so that a home directory that is given by mistake
- * is rejected quickly.
- */
 const MAX_ENTRIES = 50_000;
-/** Enough for a failure with its advice, which `status --all` shows nowhere else. */
 const MAX_SENTENCE = 2000;
 const MAX_WARNINGS = 20;
-/**
- * Reads every `*.json` below a folder, and follows no link to a folder. A missing folder holds no reports:
- * that is what a download of no artifacts leaves. Throws Failure if there are too many files.
- */
 const readReports = (folder) => {
     const summaries = [];
     const unreadable = [];
@@ -525,7 +484,6 @@ const asRows = (value) => Array.isArray(value) ? value.map((row) => asRecord(row
 const asLine = (value, max = MAX_SENTENCE) => typeof value === 'string' ? (0,src_text/* visibleLine */.P8)(value, max) : '';
 const asWhole = (value) => Number.isSafeInteger(value) ? value : undefined;
 const asTime = (value) => asWhole(Date.parse(asLine(value, 40)));
-/** Returns what the text of a report tells, or as a clause why it cannot be used. */
 const parseReportSummary = (text) => {
     let report;
     try {
@@ -594,7 +552,6 @@ const largestDatabase = (members) => members
 }))
     .filter(({ bytes }) => bytes > 0)
     .sort((a, b) => b.bytes - a.bytes)[0];
-/** Returns when the run took a snapshot, or else the time of the newest whole one of its cluster. */
 const newestBackupIn = (report, at) => {
     if (asRecord(report['snapshot']))
         return at;
@@ -612,7 +569,6 @@ const newestBackupIn = (report, at) => {
 };
 
 ;// CONCATENATED MODULE: ./src/fleet/job.ts
-/** The operations `clusters` and `overview`, and what `--all` shares with them. */
 
 
 
@@ -624,7 +580,6 @@ const newestBackupIn = (report, at) => {
 
 
 
-/** The failure of a run that did not begin, because of its inputs. */
 class InvalidFleetInput extends src_failure/* Failure */.HR {
 }
 const requireNoProblems = (problems) => {
@@ -634,10 +589,6 @@ const requireNoProblems = (problems) => {
     const each = [...problems.slice(0, clusters_file/* MAX_PROBLEMS */.aZ).map(table/* renderProblem */.yM), ...more];
     throw new InvalidFleetInput({ ...(0,table/* invalidInputFacts */.j)(problems.length), each });
 };
-/**
- * Opens the file. Returns it with all its clusters, or with the one that the input `cluster` names. Throws
- * Failure with the problems of the run's inputs, of the file's form, and those that `check` finds.
- */
 const openFleet = ({ source, env }, check = () => []) => {
     const name = source.read('cluster');
     // A request for any cluster always returns a file, even if that file only reports the problem that it is
@@ -654,7 +605,6 @@ const openFleet = ({ source, env }, check = () => []) => {
     requireNoProblems([...source.problems, ...unknown, ...file.problems, ...check(file)]);
     return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters };
 };
-/** Runs the operation `clusters`: checks the whole file, and names its clusters wave by wave. */
 const listClusters = (job) => {
     const setting = {
         env: job.env,
@@ -680,10 +630,6 @@ const listClusters = (job) => {
         document,
     };
 };
-/**
- * Runs the operation `overview`: evaluates the clusters of the file from the reports in the `reports`
- * directory.
- */
 const showOverview = (job) => {
     const { file, clusters } = openFleet(job);
     const folder = job.source.read('reports');
@@ -726,17 +672,12 @@ var external_node_readline_ = __webpack_require__(80481);
 // EXTERNAL MODULE: external "node:stream/consumers"
 var consumers_ = __webpack_require__(38321);
 ;// CONCATENATED MODULE: ./src/fleet/side-by-side.ts
-/**
- * Runs this program once for each of several clusters. Each run is a process of its own, so that none can
- * stall the timers or measurements of another, and each ends as it would alone.
- */
 
 
 
 
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
-/** Returns a launcher whose runs get `env`, and each signal that this process gets. */
 const openLauncher = (log, env) => {
     const running = new Set();
     let isCancelled = false;
@@ -818,7 +759,6 @@ const openLauncher = (log, env) => {
         close: () => SIGNALS.forEach((signal) => process.off(signal, forward)),
     };
 };
-/** `Promise.withResolvers`, which Node 20 lacks. */
 const promised = () => {
     let resolve = () => { };
     const promise = new Promise((given) => (resolve = given));
@@ -826,7 +766,6 @@ const promised = () => {
 };
 
 ;// CONCATENATED MODULE: ./src/fleet/all.ts
-/** `--all`: one operation for every cluster of the file. */
 
 
 
@@ -842,7 +781,6 @@ const promised = () => {
 
 
 const OF_ONE_CLUSTER = (0,table/* inputsWhere */.tz)(({ oneCluster }) => oneCluster);
-/** An operation that may disrupt a cluster needs approval first, and stops at a failed wave. */
 const goesByWaves = (word) => !(0,operations/* isPlanOnly */.Mr)(word) && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(word).operation].reportsChange;
 const problemsWithAll = ({ source, commandLine, confirm }) => {
     const problem = (input, rule, example = '') => ({ input, value: '', rule, example });
@@ -856,7 +794,6 @@ const problemsWithAll = ({ source, commandLine, confirm }) => {
         problems.push(problem('--all', `asks before ${word} changes anything, and there is no terminal; add --yes`));
     return problems;
 };
-/** Runs the operation for every cluster, and ends with their overview. Throws Failure if it cannot begin. */
 const runForAll = async (job) => {
     const { ci, source, env, startedAt: now } = job;
     const refusals = problemsWithAll(job);
@@ -895,7 +832,6 @@ const runForAll = async (job) => {
     };
 };
 const hasWork = ({ plan }) => plan !== undefined && plan.kind !== 'none';
-/** Plans for all, asks once, and then carries out exactly those plans until a cluster fails. */
 const changeWaveByWave = async (fleet, word, clusters) => {
     const { ci, commandLine, confirm } = fleet.job;
     const planWord = (0,operations/* operationWord */.MW)({ ...(0,operations/* operationAndMode */.SQ)(word), mode: 'plan' });
@@ -927,7 +863,6 @@ const changeWaveByWave = async (fleet, word, clusters) => {
     }
 };
 const whyNotStarted = ({ launcher }, word, failed) => `${word} was not started, because ${launcher.isCancelled() ? 'the run was cancelled' : `it failed for ${someClusters(failed)}`}`;
-/** Runs an operation for some clusters side by side. Returns those that failed, else those not started. */
 const runClusters = async (fleet, word, clusters, { approval, ...concurrency } = {}) => {
     const { program, resultsDir, commandLine, ci } = fleet.job;
     const calls = clusters.map(({ name, wave }) => ({
@@ -972,7 +907,6 @@ const runClusters = async (fleet, word, clusters, { approval, ...concurrency } =
         fleet.problems.set(name, whyNotStarted(fleet, word, failed));
     return failed.length > 0 ? failed : left;
 };
-/** Returns the flags and variables by which each run gets the inputs of this one. */
 const handOverInputs = ({ commandLine, source, env: ours }) => {
     // The runs report to us, in plain text, and not to the CI system.
     const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = ours;
@@ -992,7 +926,6 @@ const handOverInputs = ({ commandLine, source, env: ours }) => {
     });
     return { env, flags };
 };
-/** Checks whether a value names a file that only this process can read: `@<(command)`, `@/dev/stdin`. */
 const namesStream = (value) => value.startsWith('@/dev/') ||
     (value.startsWith('@') && (0,external_node_fs_.statSync)(value.slice(1), { throwIfNoEntry: false })?.isFIFO() === true);
 
@@ -1006,10 +939,6 @@ const namesStream = (value) => value.startsWith('@/dev/') ||
 
 
 
-/**
- * Runs `clusters`, `overview`, or else the operation for all clusters. Publishes the end as outputs, page,
- * JSON and last line, and fails the job if it is a failure.
- */
 const runFleet = async (job) => {
     const { ci, source, commandLine, startedAt } = job;
     const end = await doFleetWork(job).catch((error) => endOfFailure(job, error));
@@ -1066,4 +995,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

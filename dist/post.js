@@ -345,10 +345,11 @@ module.exports = require("util");
 
 // EXPORTS
 __nccwpck_require__.d(__webpack_exports__, {
-  HttpClient: function() { return /* binding */ HttpClient; }
+  HttpClient: function() { return /* binding */ HttpClient; },
+  getProxyUrl: function() { return /* binding */ lib_getProxyUrl; }
 });
 
-// UNUSED EXPORTS: Headers, HttpClientError, HttpClientResponse, HttpCodes, MediaTypes, getProxyUrl, isHttps
+// UNUSED EXPORTS: Headers, HttpClientError, HttpClientResponse, HttpCodes, MediaTypes, isHttps
 
 // EXTERNAL MODULE: external "http"
 var external_http_ = __nccwpck_require__(611);
@@ -450,10 +451,6 @@ class DecodedURL extends URL {
 // EXTERNAL MODULE: ./node_modules/tunnel/index.js
 var tunnel = __nccwpck_require__(770);
 ;// CONCATENATED MODULE: ./src/runner/no-undici.ts
-/**
- * Stands in for the package undici in the bundle (`paths` in tsconfig.json). GitHub's packages load it at
- * every start, but use it only in `getAgentDispatcher`, which nothing here calls. It is a megabyte of code.
- */
 class ProxyAgent {
     constructor() {
         throw new Error('undici is not in this bundle');
@@ -515,12 +512,8 @@ var MediaTypes;
 (function (MediaTypes) {
     MediaTypes["ApplicationJson"] = "application/json";
 })(MediaTypes || (MediaTypes = {}));
-/**
- * Returns the proxy URL, depending upon the supplied url and proxy environment variables.
- * @param serverUrl  The server URL where the request will be sent. For example, https://api.github.com
- */
 function lib_getProxyUrl(serverUrl) {
-    const proxyUrl = pm.getProxyUrl(new URL(serverUrl));
+    const proxyUrl = getProxyUrl(new URL(serverUrl));
     return proxyUrl ? proxyUrl.href : '';
 }
 const HttpRedirectCodes = [
@@ -659,10 +652,6 @@ class HttpClient {
             return this.request(verb, requestUrl, stream, additionalHeaders);
         });
     }
-    /**
-     * Gets a typed object from an endpoint
-     * Be aware that not found returns a null.  Other errors (4xx, 5xx) reject the promise
-     */
     getJson(requestUrl_1) {
         return __awaiter(this, arguments, void 0, function* (requestUrl, additionalHeaders = {}) {
             additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
@@ -700,11 +689,6 @@ class HttpClient {
             return this._processResponse(res, this.requestOptions);
         });
     }
-    /**
-     * Makes a raw http request.
-     * All other methods such as get, post, patch, and request ultimately call this.
-     * Prefer get, del, post and patch
-     */
     request(verb, requestUrl, data, headers) {
         return __awaiter(this, void 0, void 0, function* () {
             if (this._disposed) {
@@ -787,20 +771,12 @@ class HttpClient {
             return response;
         });
     }
-    /**
-     * Needs to be called if keepAlive is set to true in request options.
-     */
     dispose() {
         if (this._agent) {
             this._agent.destroy();
         }
         this._disposed = true;
     }
-    /**
-     * Raw request.
-     * @param info
-     * @param data
-     */
     requestRaw(info, data) {
         return __awaiter(this, void 0, void 0, function* () {
             return new Promise((resolve, reject) => {
@@ -820,12 +796,6 @@ class HttpClient {
             });
         });
     }
-    /**
-     * Raw request with callback.
-     * @param info
-     * @param data
-     * @param onResult
-     */
     requestRawWithCallback(info, data, onResult) {
         if (typeof data === 'string') {
             if (!info.options.headers) {
@@ -873,11 +843,6 @@ class HttpClient {
             req.end();
         }
     }
-    /**
-     * Gets an http agent. This function is useful when you need an http agent that handles
-     * routing through a proxy server - depending upon the url and proxy environment variables.
-     * @param serverUrl  The server URL where the request will be sent. For example, https://api.github.com
-     */
     getAgent(serverUrl) {
         const parsedUrl = new URL(serverUrl);
         return this._getAgent(parsedUrl);
@@ -924,13 +889,6 @@ class HttpClient {
         }
         return lowercaseKeys(headers || {});
     }
-    /**
-     * Gets an existing header value or returns a default.
-     * Handles converting number header values to strings since HTTP headers must be strings.
-     * Note: This returns string | string[] since some headers can have multiple values.
-     * For headers that must always be a single string (like Content-Type), use the
-     * specialized _getExistingOrDefaultContentTypeHeader method instead.
-     */
     _getExistingOrDefaultHeader(additionalHeaders, header, _default) {
         let clientHeader;
         if (this.requestOptions && this.requestOptions.headers) {
@@ -951,13 +909,6 @@ class HttpClient {
         }
         return _default;
     }
-    /**
-     * Specialized version of _getExistingOrDefaultHeader for Content-Type header.
-     * Always returns a single string (not an array) since Content-Type should be a single value.
-     * Converts arrays to comma-separated strings and numbers to strings to ensure type safety.
-     * This was split from _getExistingOrDefaultHeader to provide stricter typing for callers
-     * that assign the result to places expecting a string (e.g., additionalHeaders[Headers.ContentType]).
-     */
     _getExistingOrDefaultContentTypeHeader(additionalHeaders, _default) {
         let clientHeader;
         if (this.requestOptions && this.requestOptions.headers) {
@@ -1265,10 +1216,6 @@ var external_os_namespaceObject = require("os");
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/utils.js
 // We use any as a valid input type
 /* eslint-disable @typescript-eslint/no-explicit-any */
-/**
- * Sanitizes an input into a string so it can be passed into issueCommand safely
- * @param input input to sanitize into a string
- */
 function utils_toCommandValue(input) {
     if (input === null || input === undefined) {
         return '';
@@ -1278,12 +1225,6 @@ function utils_toCommandValue(input) {
     }
     return JSON.stringify(input);
 }
-/**
- *
- * @param annotationProperties
- * @returns The command properties to send with the actual annotation command
- * See IssueCommandProperties: https://github.com/actions/runner/blob/main/src/Runner.Worker/ActionCommandManager.cs#L646
- */
 function toCommandProperties(annotationProperties) {
     if (!Object.keys(annotationProperties).length) {
         return {};
@@ -1301,39 +1242,6 @@ function toCommandProperties(annotationProperties) {
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/command.js
 
 
-/**
- * Issues a command to the GitHub Actions runner
- *
- * @param command - The command name to issue
- * @param properties - Additional properties for the command (key-value pairs)
- * @param message - The message to include with the command
- * @remarks
- * This function outputs a specially formatted string to stdout that the Actions
- * runner interprets as a command. These commands can control workflow behavior,
- * set outputs, create annotations, mask values, and more.
- *
- * Command Format:
- *   ::name key=value,key=value::message
- *
- * @example
- * ```typescript
- * // Issue a warning annotation
- * issueCommand('warning', {}, 'This is a warning message');
- * // Output: ::warning::This is a warning message
- *
- * // Set an environment variable
- * issueCommand('set-env', { name: 'MY_VAR' }, 'some value');
- * // Output: ::set-env name=MY_VAR::some value
- *
- * // Add a secret mask
- * issueCommand('add-mask', {}, 'secretValue123');
- * // Output: ::add-mask::secretValue123
- * ```
- *
- * @internal
- * This is an internal utility function that powers the public API functions
- * such as setSecret, warning, error, and exportVariable.
- */
 function command_issueCommand(command, properties, message) {
     const cmd = new Command(command, properties, message);
     process.stdout.write(cmd.toString() + external_os_namespaceObject.EOL);
@@ -1602,12 +1510,6 @@ class Summary {
     constructor() {
         this._buffer = '';
     }
-    /**
-     * Finds the summary file path from the environment, rejects if env var is not found or file does not exist
-     * Also checks r/w permissions.
-     *
-     * @returns step summary file path
-     */
     filePath() {
         return summary_awaiter(this, void 0, void 0, function* () {
             if (this._filePath) {
@@ -1627,15 +1529,6 @@ class Summary {
             return this._filePath;
         });
     }
-    /**
-     * Wraps content in an HTML tag, adding any HTML attributes
-     *
-     * @param {string} tag HTML tag to wrap
-     * @param {string | null} content content within the tag
-     * @param {[attribute: string]: string} attrs key-value list of HTML attributes to add
-     *
-     * @returns {string} content wrapped in HTML element
-     */
     wrap(tag, content, attrs = {}) {
         const htmlAttrs = Object.entries(attrs)
             .map(([key, value]) => ` ${key}="${value}"`)
@@ -1645,13 +1538,6 @@ class Summary {
         }
         return `<${tag}${htmlAttrs}>${content}</${tag}>`;
     }
-    /**
-     * Writes text in the buffer to the summary buffer file and empties buffer. Will append by default.
-     *
-     * @param {SummaryWriteOptions} [options] (optional) options for write operation
-     *
-     * @returns {Promise<Summary>} summary instance
-     */
     write(options) {
         return summary_awaiter(this, void 0, void 0, function* () {
             const overwrite = !!(options === null || options === void 0 ? void 0 : options.overwrite);
@@ -1661,95 +1547,39 @@ class Summary {
             return this.emptyBuffer();
         });
     }
-    /**
-     * Clears the summary buffer and wipes the summary file
-     *
-     * @returns {Summary} summary instance
-     */
     clear() {
         return summary_awaiter(this, void 0, void 0, function* () {
             return this.emptyBuffer().write({ overwrite: true });
         });
     }
-    /**
-     * Returns the current summary buffer as a string
-     *
-     * @returns {string} string of summary buffer
-     */
     stringify() {
         return this._buffer;
     }
-    /**
-     * If the summary buffer is empty
-     *
-     * @returns {boolen} true if the buffer is empty
-     */
     isEmptyBuffer() {
         return this._buffer.length === 0;
     }
-    /**
-     * Resets the summary buffer without writing to summary file
-     *
-     * @returns {Summary} summary instance
-     */
     emptyBuffer() {
         this._buffer = '';
         return this;
     }
-    /**
-     * Adds raw text to the summary buffer
-     *
-     * @param {string} text content to add
-     * @param {boolean} [addEOL=false] (optional) append an EOL to the raw text (default: false)
-     *
-     * @returns {Summary} summary instance
-     */
     addRaw(text, addEOL = false) {
         this._buffer += text;
         return addEOL ? this.addEOL() : this;
     }
-    /**
-     * Adds the operating system-specific end-of-line marker to the buffer
-     *
-     * @returns {Summary} summary instance
-     */
     addEOL() {
         return this.addRaw(external_os_namespaceObject.EOL);
     }
-    /**
-     * Adds an HTML codeblock to the summary buffer
-     *
-     * @param {string} code content to render within fenced code block
-     * @param {string} lang (optional) language to syntax highlight code
-     *
-     * @returns {Summary} summary instance
-     */
     addCodeBlock(code, lang) {
         const attrs = Object.assign({}, (lang && { lang }));
         const element = this.wrap('pre', this.wrap('code', code), attrs);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML list to the summary buffer
-     *
-     * @param {string[]} items list of items to render
-     * @param {boolean} [ordered=false] (optional) if the rendered list should be ordered or not (default: false)
-     *
-     * @returns {Summary} summary instance
-     */
     addList(items, ordered = false) {
         const tag = ordered ? 'ol' : 'ul';
         const listItems = items.map(item => this.wrap('li', item)).join('');
         const element = this.wrap(tag, listItems);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML table to the summary buffer
-     *
-     * @param {SummaryTableCell[]} rows table rows
-     *
-     * @returns {Summary} summary instance
-     */
     addTable(rows) {
         const tableBody = rows
             .map(row => {
@@ -1770,41 +1600,16 @@ class Summary {
         const element = this.wrap('table', tableBody);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds a collapsable HTML details element to the summary buffer
-     *
-     * @param {string} label text for the closed state
-     * @param {string} content collapsable content
-     *
-     * @returns {Summary} summary instance
-     */
     addDetails(label, content) {
         const element = this.wrap('details', this.wrap('summary', label) + content);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML image tag to the summary buffer
-     *
-     * @param {string} src path to the image you to embed
-     * @param {string} alt text description of the image
-     * @param {SummaryImageOptions} options (optional) addition image attributes
-     *
-     * @returns {Summary} summary instance
-     */
     addImage(src, alt, options) {
         const { width, height } = options || {};
         const attrs = Object.assign(Object.assign({}, (width && { width })), (height && { height }));
         const element = this.wrap('img', null, Object.assign({ src, alt }, attrs));
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML section heading element
-     *
-     * @param {string} text heading text
-     * @param {number | string} [level=1] (optional) the heading level, default: 1
-     *
-     * @returns {Summary} summary instance
-     */
     addHeading(text, level) {
         const tag = `h${level}`;
         const allowedTag = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'].includes(tag)
@@ -1813,87 +1618,36 @@ class Summary {
         const element = this.wrap(allowedTag, text);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML thematic break (<hr>) to the summary buffer
-     *
-     * @returns {Summary} summary instance
-     */
     addSeparator() {
         const element = this.wrap('hr', null);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML line break (<br>) to the summary buffer
-     *
-     * @returns {Summary} summary instance
-     */
     addBreak() {
         const element = this.wrap('br', null);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML blockquote to the summary buffer
-     *
-     * @param {string} text quote text
-     * @param {string} cite (optional) citation url
-     *
-     * @returns {Summary} summary instance
-     */
     addQuote(text, cite) {
         const attrs = Object.assign({}, (cite && { cite }));
         const element = this.wrap('blockquote', text, attrs);
         return this.addRaw(element).addEOL();
     }
-    /**
-     * Adds an HTML anchor tag to the summary buffer
-     *
-     * @param {string} text link text/content
-     * @param {string} href hyperlink
-     *
-     * @returns {Summary} summary instance
-     */
     addLink(text, href) {
         const element = this.wrap('a', text, { href });
         return this.addRaw(element).addEOL();
     }
 }
 const _summary = new Summary();
-/**
- * @deprecated use `core.summary`
- */
 const markdownSummary = (/* unused pure expression or super */ null && (_summary));
 const summary = _summary;
 //# sourceMappingURL=summary.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/path-utils.js
 
-/**
- * toPosixPath converts the given path to the posix form. On Windows, \\ will be
- * replaced with /.
- *
- * @param pth. Path to transform.
- * @return string Posix path.
- */
 function toPosixPath(pth) {
     return pth.replace(/[\\]/g, '/');
 }
-/**
- * toWin32Path converts the given path to the win32 form. On Linux, / will be
- * replaced with \\.
- *
- * @param pth. Path to transform.
- * @return string Win32 path.
- */
 function toWin32Path(pth) {
     return pth.replace(/[/]/g, '\\');
 }
-/**
- * toPlatformPath converts the given path to a platform-specific path. It does
- * this by replacing instances of / and \ with the platform-specific path
- * separator.
- *
- * @param pth The path to platformize.
- * @return string The platform-specific path.
- */
 function toPlatformPath(pth) {
     return pth.replace(/[/\\]/g, path.sep);
 }
@@ -1921,17 +1675,6 @@ var io_util_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _
 const { chmod, copyFile, lstat, mkdir: io_util_mkdir, open: io_util_open, readdir: io_util_readdir, rename: io_util_rename, rm: io_util_rm, rmdir, stat: io_util_stat, symlink, unlink } = external_fs_namespaceObject.promises;
 // export const {open} = 'fs'
 const IS_WINDOWS = process.platform === 'win32';
-/**
- * Custom implementation of readlink to ensure Windows junctions
- * maintain trailing backslash for backward compatibility with Node.js < 24
- *
- * In Node.js 20, Windows junctions (directory symlinks) always returned paths
- * with trailing backslashes. Node.js 24 removed this behavior, which breaks
- * code that relied on this format for path operations.
- *
- * This implementation restores the Node 20 behavior by adding a trailing
- * backslash to all junction results on Windows.
- */
 function readlink(fsPath) {
     return io_util_awaiter(this, void 0, void 0, function* () {
         const result = yield fs.promises.readlink(fsPath);
@@ -1966,10 +1709,6 @@ function isDirectory(fsPath_1) {
         return stats.isDirectory();
     });
 }
-/**
- * On OSX/Linux, true if path starts with '/'. On Windows, true for paths like:
- * \, \hello, \\hello\share, C:, and C:\hello (and corresponding alternate separator cases).
- */
 function isRooted(p) {
     p = normalizeSeparators(p);
     if (!p) {
@@ -1981,12 +1720,6 @@ function isRooted(p) {
     }
     return p.startsWith('/');
 }
-/**
- * Best effort attempt to determine whether a file exists and is executable.
- * @param filePath    file path to check
- * @param extensions  additional file extensions to try
- * @return if file exists and is executable, returns the file path. otherwise empty string.
- */
 function tryGetExecutablePath(filePath, extensions) {
     return io_util_awaiter(this, void 0, void 0, function* () {
         let stats = undefined;
@@ -2099,14 +1832,6 @@ var io_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _argum
 
 
 
-/**
- * Copies a file or folder.
- * Based off of shelljs - https://github.com/shelljs/shelljs/blob/9237f66c52e5daa40458f94f9565e18e8132f5a6/src/cp.js
- *
- * @param     source    source path
- * @param     dest      destination path
- * @param     options   optional. See CopyOptions.
- */
 function cp(source_1, dest_1) {
     return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
         const { force, recursive, copySourceDirectory } = readCopyOptions(options);
@@ -2140,13 +1865,6 @@ function cp(source_1, dest_1) {
         }
     });
 }
-/**
- * Moves a path.
- *
- * @param     source    source path
- * @param     dest      destination path
- * @param     options   optional. See MoveOptions.
- */
 function mv(source_1, dest_1) {
     return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
         if (yield ioUtil.exists(dest)) {
@@ -2169,11 +1887,6 @@ function mv(source_1, dest_1) {
         yield ioUtil.rename(source, dest);
     });
 }
-/**
- * Remove a path recursively with force
- *
- * @param inputPath path to remove
- */
 function rmRF(inputPath) {
     return io_awaiter(this, void 0, void 0, function* () {
         if (ioUtil.IS_WINDOWS) {
@@ -2197,27 +1910,12 @@ function rmRF(inputPath) {
         }
     });
 }
-/**
- * Make a directory.  Creates the full path with folders in between
- * Will throw if it fails
- *
- * @param   fsPath        path to create
- * @returns Promise<void>
- */
 function mkdirP(fsPath) {
     return io_awaiter(this, void 0, void 0, function* () {
         ok(fsPath, 'a path argument must be provided');
         yield ioUtil.mkdir(fsPath, { recursive: true });
     });
 }
-/**
- * Returns path of a tool had the tool actually been invoked.  Resolves via paths.
- * If you check and the tool does not exist, it will throw.
- *
- * @param     tool              name of the tool
- * @param     check             whether to check if tool exists
- * @returns   Promise<string>   path to tool
- */
 function which(tool, check) {
     return io_awaiter(this, void 0, void 0, function* () {
         if (!tool) {
@@ -2243,11 +1941,6 @@ function which(tool, check) {
         return '';
     });
 }
-/**
- * Returns a list of all occurrences of the given tool on the system path.
- *
- * @returns   Promise<string[]>  the paths of the tool
- */
 function findInPath(tool) {
     return io_awaiter(this, void 0, void 0, function* () {
         if (!tool) {
@@ -2706,15 +2399,6 @@ class ToolRunner extends external_events_.EventEmitter {
         }
         return result;
     }
-    /**
-     * Exec a tool.
-     * Output will be streamed to the live console.
-     * Returns promise with return code
-     *
-     * @param     tool     path to tool to exec
-     * @param     options  optional exec options.  See ExecOptions
-     * @returns   number
-     */
     exec() {
         return toolrunner_awaiter(this, void 0, void 0, function* () {
             // root the tool path if it is unrooted and contains relative pathing
@@ -2828,12 +2512,6 @@ class ToolRunner extends external_events_.EventEmitter {
         });
     }
 }
-/**
- * Convert an arg string to an array of args. Handles escaping
- *
- * @param    argString   string of arguments
- * @returns  string[]    array of arguments
- */
 function argStringToArray(argString) {
     const args = [];
     let inQuotes = false;
@@ -2960,16 +2638,6 @@ var exec_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arg
 };
 
 
-/**
- * Exec a command.
- * Output will be streamed to the live console.
- * Returns promise with return code
- *
- * @param     commandLine        command to execute (can include additional args). Must be correctly escaped.
- * @param     args               optional arguments for tool. Escaping is handled by the lib.
- * @param     options            optional exec options.  See ExecOptions
- * @returns   Promise<number>    exit code
- */
 function exec_exec(commandLine, args, options) {
     return exec_awaiter(this, void 0, void 0, function* () {
         const commandArgs = tr.argStringToArray(commandLine);
@@ -2983,16 +2651,6 @@ function exec_exec(commandLine, args, options) {
         return runner.exec();
     });
 }
-/**
- * Exec a command and get the output.
- * Output will be streamed to the live console.
- * Returns promise with the exit code and collected stdout and stderr
- *
- * @param     commandLine           command to execute (can include additional args). Must be correctly escaped.
- * @param     args                  optional arguments for tool. Escaping is handled by the lib.
- * @param     options               optional exec options.  See ExecOptions
- * @returns   Promise<ExecOutput>   exit code, stdout, and stderr
- */
 function getExecOutput(commandLine, args, options) {
     return exec_awaiter(this, void 0, void 0, function* () {
         var _a, _b;
@@ -3109,28 +2767,14 @@ var core_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arg
 
 
 
-/**
- * The code to exit an action
- */
 var ExitCode;
 (function (ExitCode) {
-    /**
-     * A code indicating that the action was successful
-     */
     ExitCode[ExitCode["Success"] = 0] = "Success";
-    /**
-     * A code indicating that the action was a failure
-     */
     ExitCode[ExitCode["Failure"] = 1] = "Failure";
 })(ExitCode || (ExitCode = {}));
 //-----------------------------------------------------------------------
 // Variables
 //-----------------------------------------------------------------------
-/**
- * Sets env variable for this action and future actions in the job
- * @param name the name of the variable to set
- * @param val the value of the variable. Non-string values will be converted to a string via JSON.stringify
- */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 function exportVariable(name, val) {
     const convertedVal = toCommandValue(val);
@@ -3141,42 +2785,9 @@ function exportVariable(name, val) {
     }
     issueCommand('set-env', { name }, convertedVal);
 }
-/**
- * Registers a secret which will get masked from logs
- *
- * @param secret - Value of the secret to be masked
- * @remarks
- * This function instructs the Actions runner to mask the specified value in any
- * logs produced during the workflow run. Once registered, the secret value will
- * be replaced with asterisks (***) whenever it appears in console output, logs,
- * or error messages.
- *
- * This is useful for protecting sensitive information such as:
- * - API keys
- * - Access tokens
- * - Authentication credentials
- * - URL parameters containing signatures (SAS tokens)
- *
- * Note that masking only affects future logs; any previous appearances of the
- * secret in logs before calling this function will remain unmasked.
- *
- * @example
- * ```typescript
- * // Register an API token as a secret
- * const apiToken = "abc123xyz456";
- * setSecret(apiToken);
- *
- * // Now any logs containing this value will show *** instead
- * console.log(`Using token: ${apiToken}`); // Outputs: "Using token: ***"
- * ```
- */
 function core_setSecret(secret) {
     command_issueCommand('add-mask', {}, secret);
 }
-/**
- * Prepends inputPath to the PATH (for this action and future actions)
- * @param inputPath
- */
 function addPath(inputPath) {
     const filePath = process.env['GITHUB_PATH'] || '';
     if (filePath) {
@@ -3187,15 +2798,6 @@ function addPath(inputPath) {
     }
     process.env['PATH'] = `${inputPath}${path.delimiter}${process.env['PATH']}`;
 }
-/**
- * Gets the value of an input.
- * Unless trimWhitespace is set to false in InputOptions, the value is also trimmed.
- * Returns an empty string if the value is not defined.
- *
- * @param     name     name of the input to get
- * @param     options  optional. See InputOptions.
- * @returns   string
- */
 function getInput(name, options) {
     const val = process.env[`INPUT_${name.replace(/ /g, '_').toUpperCase()}`] || '';
     if (options && options.required && !val) {
@@ -3206,14 +2808,6 @@ function getInput(name, options) {
     }
     return val.trim();
 }
-/**
- * Gets the values of an multiline input.  Each value is also trimmed.
- *
- * @param     name     name of the input to get
- * @param     options  optional. See InputOptions.
- * @returns   string[]
- *
- */
 function getMultilineInput(name, options) {
     const inputs = getInput(name, options)
         .split('\n')
@@ -3223,16 +2817,6 @@ function getMultilineInput(name, options) {
     }
     return inputs.map(input => input.trim());
 }
-/**
- * Gets the input value of the boolean type in the YAML 1.2 "core schema" specification.
- * Support boolean input list: `true | True | TRUE | false | False | FALSE` .
- * The return value is also in boolean type.
- * ref: https://yaml.org/spec/1.2/spec.html#id2804923
- *
- * @param     name     name of the input to get
- * @param     options  optional. See InputOptions.
- * @returns   boolean
- */
 function getBooleanInput(name, options) {
     const trueValue = ['true', 'True', 'TRUE'];
     const falseValue = ['false', 'False', 'FALSE'];
@@ -3244,12 +2828,6 @@ function getBooleanInput(name, options) {
     throw new TypeError(`Input does not meet YAML 1.2 "Core Schema" specification: ${name}\n` +
         `Support boolean input list: \`true | True | TRUE | false | False | FALSE\``);
 }
-/**
- * Sets the value of an output.
- *
- * @param     name     name of the output to set
- * @param     value    value to store. Non-string values will be converted to a string via JSON.stringify
- */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 function setOutput(name, value) {
     const filePath = process.env['GITHUB_OUTPUT'] || '';
@@ -3259,22 +2837,12 @@ function setOutput(name, value) {
     process.stdout.write(external_os_namespaceObject.EOL);
     command_issueCommand('set-output', { name }, utils_toCommandValue(value));
 }
-/**
- * Enables or disables the echoing of commands into stdout for the rest of the step.
- * Echoing is disabled by default if ACTIONS_STEP_DEBUG is not set.
- *
- */
 function setCommandEcho(enabled) {
     issue('echo', enabled ? 'on' : 'off');
 }
 //-----------------------------------------------------------------------
 // Results
 //-----------------------------------------------------------------------
-/**
- * Sets the action status to failed.
- * When the action exits it will be with an exit code of 1
- * @param message add error issue message
- */
 function setFailed(message) {
     process.exitCode = ExitCode.Failure;
     error(message);
@@ -3282,74 +2850,30 @@ function setFailed(message) {
 //-----------------------------------------------------------------------
 // Logging Commands
 //-----------------------------------------------------------------------
-/**
- * Gets whether Actions Step Debug is on or not
- */
 function isDebug() {
     return process.env['RUNNER_DEBUG'] === '1';
 }
-/**
- * Writes debug message to user log
- * @param message debug message
- */
 function core_debug(message) {
     command_issueCommand('debug', {}, message);
 }
-/**
- * Adds an error issue
- * @param message error issue message. Errors will be converted to string via toString()
- * @param properties optional properties to add to the annotation.
- */
 function error(message, properties = {}) {
     command_issueCommand('error', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
-/**
- * Adds a warning issue
- * @param message warning issue message. Errors will be converted to string via toString()
- * @param properties optional properties to add to the annotation.
- */
 function warning(message, properties = {}) {
     command_issueCommand('warning', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
-/**
- * Adds a notice issue
- * @param message notice issue message. Errors will be converted to string via toString()
- * @param properties optional properties to add to the annotation.
- */
 function notice(message, properties = {}) {
     command_issueCommand('notice', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
-/**
- * Writes info to log with console.log.
- * @param message info message
- */
 function info(message) {
     process.stdout.write(message + external_os_namespaceObject.EOL);
 }
-/**
- * Begin an output group.
- *
- * Output until the next `groupEnd` will be foldable in this group
- *
- * @param name The name of the output group
- */
 function startGroup(name) {
     command_issue('group', name);
 }
-/**
- * End an output group.
- */
 function endGroup() {
     command_issue('endgroup');
 }
-/**
- * Wrap an asynchronous function call in a group.
- *
- * Returns the same type as the function itself.
- *
- * @param name The name of the group
- * @param fn The function to wrap in the group
- */
 function group(name, fn) {
     return core_awaiter(this, void 0, void 0, function* () {
         startGroup(name);
@@ -3366,12 +2890,6 @@ function group(name, fn) {
 //-----------------------------------------------------------------------
 // Wrapper action state
 //-----------------------------------------------------------------------
-/**
- * Saves state for current action, the state can only be retrieved by this action's post job execution.
- *
- * @param     name     name of the state to store
- * @param     value    value to store. Non-string values will be converted to a string via JSON.stringify
- */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 function saveState(name, value) {
     const filePath = process.env['GITHUB_STATE'] || '';
@@ -3380,12 +2898,6 @@ function saveState(name, value) {
     }
     command_issueCommand('save-state', { name }, utils_toCommandValue(value));
 }
-/**
- * Gets the value of an state set by this action's main execution.
- *
- * @param     name     name of the state to get
- * @returns   string
- */
 function getState(name) {
     return process.env[`STATE_${name}`] || '';
 }
@@ -3394,42 +2906,17 @@ function getIDToken(aud) {
         return yield OidcClient.getIDToken(aud);
     });
 }
-/**
- * Summary exports
- */
 
-/**
- * @deprecated use core.summary
- */
 
-/**
- * Path exports
- */
 
-/**
- * Platform utilities exports
- */
 
 //# sourceMappingURL=core.js.map
 ;// CONCATENATED MODULE: ./src/text.ts
-/** Formats a number with its noun: `1 member`, `3 members`. Irregular nouns need `plural`. */
 const count = (number, noun, plural = `${noun}s`) => `${number} ${number === 1 ? noun : plural}`;
-/**
- * Characters that control a display or are invisible: controls (C0, DEL, C1), line and paragraph separators,
- * direction marks, other format characters, and lone surrogates.
- */
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
-/**
- * Makes text from a host, hook or server safe to show. Control and invisible characters, except line ends and
- * tabs, become labels like `{U+001B}`. These mean nothing to JSON, HTML, markdown or a CI system. Idempotent.
- */
 const text_visible = (text) => text
     .replace(/\r\n/g, '\n')
     .replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character));
-/**
- * Makes foreign text safe to show on one line: line ends become ` / `, tabs become spaces, and long text is
- * truncated.
- */
 const visibleLine = (text, maxLength = 300) => {
     const lines = text
         // This bounds the work on huge input and leaves enough to show.
@@ -3441,22 +2928,12 @@ const visibleLine = (text, maxLength = 300) => {
     const characters = [...line];
     return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
 };
-/**
- * Makes text safe for a CI log: applies `visible`, and replaces one character of each log command with a
- * label like `{U+003A}`. Runners of GitHub, Gitea and Forgejo obey `::` after leading blanks and `##[`
- * anywhere (actions/runner src/Runner.Common/ActionCommand.cs). Other systems obey `##vso[` and
- * `##teamcity[`.
- */
 const text_inert = (text) => text_visible(text)
     .split('\n')
     .map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
     .join('\n')
     .replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`);
 const codePointLabel = (character) => `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`;
-/**
- * Trims the characters that match `noise` from both ends. Takes linear time, unlike a pattern such as
- * `[x]+$`.
- */
 const withoutEnds = (text, noise) => withoutTail(withoutHead(text, noise), noise);
 const withoutHead = (text, noise) => {
     let start = 0;
@@ -3470,7 +2947,6 @@ const withoutTail = (text, noise) => {
         end--;
     return text.slice(0, end);
 };
-/** Parses a JSON object or array. Returns an empty object for any other text. */
 const jsonFields = (text) => {
     try {
         const value = JSON.parse(text);
@@ -3480,23 +2956,16 @@ const jsonFields = (text) => {
         return {};
     }
 };
-/** Splits a line at the first `separator`. The second part is empty if there is none. */
 const splitOnce = (line, separator) => {
     const at = line.indexOf(separator);
     return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)];
 };
-/** Quotes a word for a command that is shown. A line end becomes a label, to keep the command on one line. */
 const singleQuoted = (word) => `'${word.replaceAll("'", "'\\''").replaceAll('\n', codePointLabel('\n'))}'`;
-/** Like `singleQuoted`, but leaves a word as it is if a shell would. */
 const text_shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word);
 
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 
 const EVERY_MS = 10_000;
-/**
- * Returns a function that writes at most one line every ten seconds, and none about work that has lasted for
- * less than that (`ms`). This shows progress in a log that cannot overwrite lines.
- */
 const throttleLines = (write, now = Date.now) => {
     let last = -Infinity;
     return (line, ms = Infinity) => {
@@ -3508,10 +2977,6 @@ const throttleLines = (write, now = Date.now) => {
 };
 const unstyled = (text) => text;
 const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled };
-/**
- * Returns a log of plain lines, for systems without log commands. It redacts secrets and neutralizes control
- * sequences.
- */
 const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unstyled, style = PLAIN, redact, debugging, }) => {
     const sanitize = (line) => inert(redact(line));
     const info = (line) => print(style.line(wrap(sanitize(line))));
@@ -3538,10 +3003,8 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
         },
     };
 };
-/** Returns a function that wraps text in two ECMA-48 Select Graphic Rendition codes. */
 const ansiStyle = (on, off) => (text) => `\x1b[${on}m${text}\x1b[${off}m`;
 const [bold, red, green, yellow] = [ansiStyle(1, 22), ansiStyle(31, 39), ansiStyle(32, 39), ansiStyle(33, 39)];
-/** The colours of indented lines that plans and diffs mark as added, removed or changed. */
 const MARKS = { '+': green, '-': red, '~': yellow };
 const COLOURS = {
     title: bold,
@@ -3550,10 +3013,6 @@ const COLOURS = {
     error: (text) => bold(red(text)),
     tones: { strong: bold, faint: ansiStyle(2, 22), good: green, warning: yellow, bad: red },
 };
-/**
- * Checks whether to colour a stream, following https://no-color.org and https://force-color.org. An empty
- * variable counts as unset.
- */
 const supportsColour = (stream, env) => {
     if (env['NO_COLOR'])
         return false;
@@ -3561,13 +3020,7 @@ const supportsColour = (stream, env) => {
         return env['FORCE_COLOR'] !== '0';
     return stream.isTTY === true && env['TERM'] !== 'dumb';
 };
-/** Erases to the end of the line, so that GitLab's markers are not shown where they are not understood. */
 const ERASE = '\x1b[0K';
-/**
- * Returns a GitLab job log, whose groups are collapsible sections
- * (https://docs.gitlab.com/ci/jobs/job_logs/#custom-collapsible-sections). GitLab has no command for masking
- * or annotations.
- */
 const gitlabLog = (plain, now = Date.now) => {
     let sections = 0;
     const mark = (what, name, title) => plain.print(`${ERASE}section_${what}:${Math.floor(now() / 1000)}:${name}\r${ERASE}${title}`);
@@ -3586,13 +3039,8 @@ const gitlabLog = (plain, now = Date.now) => {
         },
     };
 };
-/** Moves to the start of the line and erases it. */
 const ERASE_LINE = '\r\x1b[2K';
-/** The width of a terminal that does not report one. */
 const DEFAULT_COLUMNS = 80;
-/**
- * Returns a log for a terminal. Progress is one line that is updated in place and erased before other output.
- */
 const terminalLog = ({ write, width, ...plain }) => {
     let shown = false;
     const erasingProgress = (print) => (text) => {
@@ -3617,16 +3065,9 @@ const terminalLog = ({ write, width, ...plain }) => {
 
 
 
-/** The length limit of an annotation, in characters. GitHub truncates long ones. */
 const ANNOTATION_LIMIT = 3500;
-/**
- * Returns the `Ci` for GitHub Actions, Gitea and Forgejo. It redacts every log line, because runners mask
- * only the secrets that they know, if any. It also neutralizes workflow commands in the line: a
- * `::stop-commands::` from a host would make the runner print later keys instead of masking them.
- */
 const githubCi = (redact) => {
     const sanitize = (text) => text_inert(redact(text));
-    /** Wraps an annotation function, so that a text that is too long is first logged in full. */
     const annotation = (say) => (text) => {
         const whole = sanitize(text);
         if (whole.length > ANNOTATION_LIMIT)
@@ -3665,29 +3106,20 @@ const githubCi = (redact) => {
         fail: annotation(setFailed),
     };
 };
-/** Returns a value that the main step saved for the post step; empty if there is none. */
 const savedState = (name) => getState(name);
+const inputText = (name) => getInput(name);
 const truncateAnnotation = (text) => text.length <= ANNOTATION_LIMIT ? text : `${text.slice(0, ANNOTATION_LIMIT)} ... (the rest is in the log)`;
 
 ;// CONCATENATED MODULE: external "node:tty"
 var external_node_tty_namespaceObject = require("node:tty");
 ;// CONCATENATED MODULE: ./src/ci/port.ts
 
-/**
- * The values that the main step saves for the post step. The runner stores them in a file, so none may be a
- * secret.
- */
 const STATE = {
-    /** The position of the run: `during "Plan"`. */
     at: 'at',
-    /** The name prefix of this run's unfinished files in the cache. */
     partial: 'partial',
-    /** Set once the outcome is reported. */
+    notification: 'notification',
     finished: 'finished',
 };
-/**
- * Detects the CI system by its documented variables. Drone counts as Woodpecker, whose plugins work alike.
- */
 const detectSystem = (env) => {
     if (env['GITHUB_ACTIONS'] === 'true')
         return 'github';
@@ -3697,34 +3129,20 @@ const detectSystem = (env) => {
         return 'woodpecker';
     return 'command-line';
 };
-/** Checks whether a CI system runs the command, also an unknown one. Jenkins does not set `CI`. */
 const isInCi = (env) => detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
-/** `--all` sets this internal variable for the runs that it starts, which have no terminal of their own. */
 const AT_TERMINAL = '_ETCD_DEPLOY_AT_TERMINAL';
-/** Checks whether a person started the CLI from a terminal, even if some of its streams are redirected. */
 const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true' || [0, 1, 2].some(external_node_tty_namespaceObject.isatty));
 
 ;// CONCATENATED MODULE: ./src/advised-command.ts
-/** Shell commands that messages advise. docs/develop/decisions.md explains the design. */
 
-/**
- * Every command that this process has built. Messages are joined and passed on as plain strings, so the
- * layout looks commands up here. A marker inside the text could be forged by a host.
- */
 const built = new Set();
 const remember = (command) => {
     // The second form is what reaches the word wrapping.
-    built.add(command).add(inert(command));
+    built.add(command).add(text_inert(command));
     return command;
 };
-/**
- * Builds a command for a message: shell`systemctl start ${unit}`. The literal parts are shell syntax. Each
- * value is quoted as one argument, and a list as one argument for each item.
- */
 const shell = (syntax, ...values) => remember(String.raw({ raw: syntax }, ...values.map((value) => [value].flat().map(String).map(shellWord).join(' '))));
-/** Joins commands from `shell` into one that stops at the first failure. */
 const inSequence = (...commands) => remember(commands.join(' && '));
-/** Splits a message into our commands and the prose around them. Joining the pieces restores it. */
 const splitAtCommands = (message) => {
     const commands = commandsIn(message).sort((a, b) => b.length - a.length);
     if (commands.length === 0)
@@ -3736,7 +3154,6 @@ const splitAtCommands = (message) => {
         .filter(({ text }) => text !== '');
 };
 const commandsIn = (message) => [...built].filter((command) => message.includes(command));
-/** Splits a text at single spaces, but keeps each command together, so that it can be copied. */
 const unbreakableUnits = (text) => {
     const units = [];
     for (const piece of splitAtCommands(text)) {
@@ -3746,13 +3163,10 @@ const unbreakableUnits = (text) => {
     return units;
 };
 const advised_command_endsWithCommand = (message) => splitAtCommands(message).at(-1)?.isCommand === true;
-/** Appends a punctuation mark, unless it would become part of a command's last argument. */
 const punctuate = (message, mark) => advised_command_endsWithCommand(message) ? message : `${message}${mark}`;
-/** Applies `edit` to the prose of a message, and leaves its commands as they are. */
 const editProse = (message, edit) => splitAtCommands(message)
     .map(({ text, isCommand }) => (isCommand ? text : edit(text)))
     .join('');
-/** Applies `mask` to a whole message. A command that had a secret in it is still treated as a command. */
 const maskMessage = (message, mask) => {
     const masked = mask(message);
     if (masked !== message)
@@ -3763,42 +3177,34 @@ const maskMessage = (message, mask) => {
 
 ;// CONCATENATED MODULE: ./src/failure.ts
 
-/** The next step of a failure whose items each have their own. */
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
-/** Returns an error and everything that caused it, including each error of an AggregateError. */
 const errorChain = (error) => error instanceof Error
     ? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
     : [];
-/** The next step after an interrupted run. */
 const RUN_AGAIN = 'run again: the next run continues from here';
 const RESUME = { next: RUN_AGAIN, nextRun: {}, fixFirst: '' };
 const RETRY = { next: 'run again', nextRun: {}, fixFirst: '' };
-/** Joins two steps. After a command, a comma would become part of its last argument. */
 const andThen = (first, second) => `${first}${endsWithCommand(first) ? ';' : ','} then ${second}`;
 const retryAfter = (fix) => ({
     next: andThen(fix, 'run again'),
     nextRun: {},
     fixFirst: fix,
 });
-/** Has no command, because only the user can choose the new values. */
 const retryWithOtherInputs = (change) => ({ ...retryAfter(change), nextRun: null });
 const runOf = (operation, inputs) => ({
     set: { operation, ...inputs },
 });
 const stepIn = ({ next, nextRun, fixFirst }) => next === undefined ? undefined : { next, nextRun, fixFirst };
-/** Joins steps, each once. The first step that has a run, or rules one out, decides the command. */
 const joinSteps = (steps) => ({
     next: [...new Set(steps.map(({ next }) => next))].join('; '),
     nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
 });
-/** Replaces some facts, and drops the data that belonged to a replaced sentence. */
 const replaceFacts = (facts, more = {}) => ({
     ...facts,
     ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
     ...('what' in more && { whatInParts: undefined }),
     ...more,
 });
-/** An expected failure, carrying its facts; its message is one readable sentence. Never holds a secret. */
 class failure_Failure extends Error {
     facts;
     constructor(facts) {
@@ -3806,38 +3212,28 @@ class failure_Failure extends Error {
         this.name = 'Failure';
         this.facts = facts;
     }
-    /** Returns a copy with some facts replaced, such as a cause that was found later. */
     withFacts(more) {
         return new failure_Failure(replaceFacts(this.facts, more));
     }
-    /** Returns a copy with a state that only the caller knows, appended to any existing one. */
     withState(state) {
         return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
     }
 }
-/** A time limit of ours has passed without a reply. */
 class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {
 }
 const kindsOf = (causes) => [
     ...new Set(causes.map(({ kind }) => kind)),
 ];
-/**
- * Returns the `kinds` and `advice` for a failure that these findings cause, each entry once. `advice` is
- * absent if no finding has any.
- */
 const kindsAndAdviceOf = (findings) => {
     const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
     return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
 };
-/** Returns the `each` and `problems` for one problem of each of several members or hosts. */
 const listOfProblems = (items) => {
     const entries = items.map(({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }]);
     return { each: entries.map(([text]) => text), problems: new Map(entries) };
 };
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
-/** Removes the final full stop, so that a sentence can be part of another. */
 const withoutStop = (sentence) => endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '');
-/** Returns "WHAT: WHY" of a Failure, or another error's message, for quoting in another failure. */
 const failure_errorClause = (error) => {
     if (!(error instanceof failure_Failure))
         return withoutStop(failure_errorSentence(error));
@@ -3850,10 +3246,9 @@ const failureFacts = (error) => {
     const { what, where, why, state, next, each, kinds, advice, member } = error.facts;
     return { what, where, why, state, next, each, kinds, advice, member };
 };
-/** Returns a failure's sentence without the advice and the full stop. */
-const failureHead = ({ what, where, why, state }) => `${where ? `${where}: ` : ''}${what}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;
+const failureTitle = ({ what, where }) => where && !what.startsWith(`${where} `) ? `${where}: ${what}` : what;
+const failureHead = ({ what, where, why, state }) => `${failureTitle({ what, where })}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;
 const failureItems = ({ each = [] }) => each.map((text) => text.replaceAll('\n', '\n  '));
-/** Returns a failure's whole sentence, followed by a line for each item. */
 const failureLines = (failure) => {
     const items = failureItems(failure);
     const { next } = failure;
@@ -3864,6 +3259,452 @@ const failureLines = (failure) => {
     ];
 };
 const failureText = (failure) => failureLines(failure).join('\n');
+
+;// CONCATENATED MODULE: external "node:fs/promises"
+var promises_namespaceObject = require("node:fs/promises");
+;// CONCATENATED MODULE: ./src/ci/run-url.ts
+
+const githubRunUrl = (env, giteaVersion) => {
+    const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
+    if (!server || !repository || !id)
+        return '';
+    const run = runInUrl(env, giteaVersion);
+    // The list of runs is better than a link that may open another run.
+    return `${withoutTail(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
+};
+const runInUrl = (env, giteaVersion = '') => {
+    const { GITHUB_RUN_ID: id, GITHUB_RUN_NUMBER: number } = env;
+    if (env['FORGEJO_ACTIONS'] === 'true')
+        return number;
+    if (env['GITEA_ACTIONS'] !== 'true' || id === number)
+        return id;
+    const [, major, minor] = /^(\d+)\.(\d+)\./.exec(giteaVersion) ?? [];
+    if (major === undefined)
+        return undefined;
+    return major === '1' && Number(minor) < 26 ? number : id;
+};
+
+;// CONCATENATED MODULE: external "node:stream/consumers"
+var consumers_namespaceObject = require("node:stream/consumers");
+;// CONCATENATED MODULE: external "node:net"
+var external_node_net_namespaceObject = require("node:net");
+;// CONCATENATED MODULE: ./src/runner/proxy.ts
+
+const proxy_prepareProxy = async (url) => {
+    const { env } = process;
+    const variable = variableInUse(`${url.protocol.slice(0, -1)}_proxy`);
+    if (variable === undefined)
+        return undefined;
+    if (!env[variable].includes('://'))
+        env[variable] = `http://${env[variable]}`;
+    const { getProxyUrl } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
+    const href = getProxyUrl(url.href);
+    if (href === '')
+        return undefined;
+    const exceptions = variableInUse('no_proxy');
+    if (exceptions !== undefined && isInAnyRange(url.hostname, env[exceptions])) {
+        env[exceptions] += `,${url.hostname}`;
+        return undefined;
+    }
+    const { host, protocol } = new URL(href);
+    return { name: `the proxy ${host} (${variable})`, isHttp: ['http:', 'https:'].includes(protocol) };
+};
+const variableInUse = (name) => [name, name.toUpperCase()].find((spelling) => process.env[spelling]);
+const isInAnyRange = (hostname, list) => {
+    const ranges = new external_node_net_namespaceObject.BlockList();
+    for (const item of list.split(',')) {
+        const [, base = '', bits] = /^([^/]+)\/(\d{1,3})$/.exec(item.trim()) ?? [];
+        if ((0,external_node_net_namespaceObject.isIP)(base) !== 0 && Number(bits) <= ((0,external_node_net_namespaceObject.isIP)(base) === 4 ? 32 : 128))
+            ranges.addSubnet(base, Number(bits), familyOf(base));
+    }
+    const address = hostname.replace(/^\[|\]$/g, '');
+    return (0,external_node_net_namespaceObject.isIP)(address) !== 0 && ranges.check(address, familyOf(address));
+};
+const familyOf = (address) => ((0,external_node_net_namespaceObject.isIP)(address) === 4 ? 'ipv4' : 'ipv6');
+
+;// CONCATENATED MODULE: external "node:timers/promises"
+var external_node_timers_promises_namespaceObject = require("node:timers/promises");
+;// CONCATENATED MODULE: ./src/time/format.ts
+const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
+    ? formatMegabytes(bytes)
+    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
+const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
+const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
+const sumOfUnits = (text, worth) => {
+    if (text === '')
+        return undefined;
+    // The sticky flag makes each part begin where the previous one ended.
+    const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
+    let total = 0;
+    while (part.lastIndex < text.length) {
+        const [, number, unit = ''] = part.exec(text) ?? [];
+        if (number === undefined || !Object.hasOwn(worth, unit))
+            return undefined;
+        total += Number(number) * (worth[unit] ?? 0);
+    }
+    return total;
+};
+const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
+const formatDuration = (ms) => {
+    if (Math.round(ms) < 1000)
+        return `${Math.round(ms)} ms`;
+    if (Math.round(ms / 100) < 600)
+        return `${(ms / 1000).toFixed(1)} s`;
+    const seconds = Math.round(ms / 1000);
+    return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+};
+const formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
+const formatTimeOfDay = (date) => `${date.toISOString().slice(11, 19)} UTC`;
+const formatAge = (ms) => {
+    const parts = [
+        [ms / UNIT_MS.d, 'd'],
+        [(ms / UNIT_MS.h) % 24, 'h'],
+        [(ms / UNIT_MS.m) % 60, 'min'],
+        [(ms / UNIT_MS.s) % 60, 's'],
+    ];
+    const first = parts.findIndex(([number]) => number >= 1);
+    const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1);
+    return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s';
+};
+
+;// CONCATENATED MODULE: ./src/time/abort.ts
+
+
+const pause = async (ms, signal) => {
+    try {
+        await (0,external_node_timers_promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
+    }
+    catch (error) {
+        // Node's AbortError hides the reason, which is the sentence people need.
+        signal?.throwIfAborted();
+        throw error;
+    }
+};
+const untilAborted = (work, signal) => new Promise((resolve, reject) => {
+    if (!signal)
+        return void work.then(resolve, reject);
+    const abort = () => reject(signal.reason);
+    if (signal.aborted)
+        abort();
+    else
+        signal.addEventListener('abort', abort, { once: true });
+    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+});
+const mustHurry = ({ aborted, reason }) => aborted && reason?.isPatient !== true;
+const describeAbort = ({ reason }) => reason?.isOwnDecision ? 'the run stopped' : 'the run was cancelled';
+const waitAtMost = async (work, ms) => {
+    let timer;
+    const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
+    await Promise.race([work, late]).finally(() => clearTimeout(timer));
+};
+const rejectIfLate = async (work, ms) => {
+    let timer;
+    const late = new Promise((_, reject) => {
+        timer = setTimeout(() => reject(new Error(`no answer within ${formatDuration(ms)}`)), ms);
+        timer.unref();
+    });
+    return Promise.race([work, late]).finally(() => clearTimeout(timer));
+};
+const undefinedIfLate = (work, ms) => Promise.race([work, sleep(ms, undefined, { ref: false })]);
+
+;// CONCATENATED MODULE: ./src/forge/api.ts
+
+
+
+
+
+
+
+const TIMEOUT_MS = 20_000;
+const MAX_REDIRECTS = 3;
+const PAGE_SIZE = 100;
+const MAX_PAGES = 100;
+const ATTEMPTS = 3;
+const FIRST_BACKOFF_MS = 1000;
+const MAX_WAIT_MS = 60_000;
+class ApiFailure extends failure_Failure {
+    status;
+    retryAfterMs;
+    constructor(why, 
+    status = 0, 
+    retryAfterMs) {
+        super({ what: 'an API request failed', why });
+        this.status = status;
+        this.retryAfterMs = retryAfterMs;
+    }
+    get isDenied() {
+        return this.retryAfterMs === undefined && [403, 404, 410].includes(this.status);
+    }
+}
+const openApi = (settings) => {
+    const base = new URL(`${withoutTail(settings.url, /\//)}/`);
+    const isGitea = base.pathname.endsWith('/api/v1/');
+    const call = async (method, path, body) => {
+        const url = new URL(path, base);
+        const label = `${method} ${url.origin}${url.pathname}`;
+        const reply = await sendWithinServer(settings, method, url, body).catch((error) => {
+            settings.signal?.throwIfAborted();
+            throw new ApiFailure(`${label}: ${visibleLine(failure_errorSentence(error))}`, 0, 0);
+        });
+        return { data: parseReply(label, reply), link: String(reply.headers['link'] ?? '') };
+    };
+    return {
+        isGitea,
+        request: async (method, path, body) => (await call(method, path, body)).data,
+        list: async (path, query = {}) => {
+            const items = new Map();
+            for (let page = 1; page <= MAX_PAGES; page++) {
+                const paging = { [isGitea ? 'limit' : 'per_page']: String(PAGE_SIZE), page: String(page) };
+                const search = new URLSearchParams({ ...query, ...paging }).toString();
+                // Gitea has null for some empty lists.
+                const { data, link } = await call('GET', `${path}?${search}`);
+                if (data !== null && !Array.isArray(data))
+                    throw new ApiFailure(`${path} is not a list`);
+                const known = items.size;
+                for (const item of (data ?? []))
+                    items.set(item.id, item);
+                // Some of Gitea's lists have no Link header, and others ignore the page number.
+                if (isGitea ? items.size === known : !link.includes('rel="next"'))
+                    return [...items.values()];
+            }
+            throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
+        },
+    };
+};
+const sendWithinServer = async ({ token, signal }, method, first, body) => {
+    await proxy_prepareProxy(first);
+    const client = new lib.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
+    const headers = {
+        accept: 'application/vnd.github+json',
+        authorization: `Bearer ${token}`,
+        ...(body && { 'content-type': 'application/json' }),
+    };
+    const send = async (url) => {
+        const response = await client.request(method, url.href, body ? JSON.stringify(body) : null, headers);
+        const { statusCode: status = 0, headers: received } = response.message;
+        return { status, headers: received, text: await (0,consumers_namespaceObject.text)(response.message) };
+    };
+    for (let [url, redirects] = [first, 0];; redirects++) {
+        const reply = await untilAborted(rejectIfLate(send(url), TIMEOUT_MS), signal);
+        const { location } = reply.headers;
+        if (![301, 302, 307, 308].includes(reply.status) || !location || redirects === MAX_REDIRECTS)
+            return reply;
+        url = new URL(location, url);
+        if (url.origin !== first.origin)
+            return reply;
+    }
+};
+const parseReply = (label, reply) => {
+    const { status, text } = reply;
+    const answered = `${label} returned ${status}`;
+    if (status >= 400) {
+        const { message } = jsonFields(text);
+        const detail = typeof message === 'string' && message !== '' ? ` (${visibleLine(message)})` : '';
+        const waitMs = rateLimitWaitMs(reply);
+        if (waitMs === undefined)
+            throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
+        throw new ApiFailure(`${answered}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs);
+    }
+    if (status >= 300)
+        throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
+    try {
+        return JSON.parse(text);
+    }
+    catch {
+        throw new ApiFailure(`${answered} without JSON`, status);
+    }
+};
+const rateLimitWaitMs = ({ status, headers, text }) => {
+    if (status !== 403 && status !== 429)
+        return undefined;
+    const after = Number(headers['retry-after']);
+    if (after >= 0)
+        return after * 1000;
+    const reset = Number(headers['x-ratelimit-reset']);
+    if (headers['x-ratelimit-remaining'] === '0' && reset > 0)
+        return Math.max(0, reset * 1000 - Date.now());
+    return status === 429 || /rate limit/i.test(text) ? MAX_WAIT_MS : undefined;
+};
+const withRetries = async (work, { log, signal }) => {
+    for (let attempt = 1;; attempt++) {
+        try {
+            return await work();
+        }
+        catch (error) {
+            if (!(error instanceof ApiFailure) || attempt === ATTEMPTS)
+                throw error;
+            if (error.retryAfterMs === undefined || error.retryAfterMs > MAX_WAIT_MS)
+                throw error;
+            const waitMs = Math.max(error.retryAfterMs, FIRST_BACKOFF_MS * 2 ** (attempt - 1));
+            log(`${error.facts.why}. Retrying in ${formatDuration(waitMs)}.`);
+            await pause(waitMs, signal);
+        }
+    }
+};
+const unlessDenied = (request) => request.catch((error) => {
+    if (error instanceof ApiFailure && error.isDenied)
+        return undefined;
+    throw error;
+});
+const explainApiError = (error, permissions) => {
+    const why = (error instanceof ApiFailure && error.facts.why) || failure_errorSentence(error).replace(/\.$/, '');
+    if (!(error instanceof ApiFailure))
+        return { why, next: "check the runner's GITHUB_ variables" };
+    if (error.status === 401)
+        return { why, next: 'check that github-token is valid for this server' };
+    if (error.status === 410)
+        return { why, next: "enable issues in the repository's settings" };
+    if (error.isDenied)
+        return { why, next: `add ${permissions} to the job's permissions` };
+    if (error.status < 400)
+        return {
+            why,
+            next: 'check that the runner reaches GITHUB_API_URL; set HTTPS_PROXY for a proxy, and NODE_EXTRA_CA_CERTS for a private CA',
+        };
+    const isTemporary = error.retryAfterMs !== undefined;
+    return {
+        why,
+        next: isTemporary ? 'run the workflow again later' : 'fix the problem that the server reports',
+    };
+};
+
+;// CONCATENATED MODULE: ./src/forge/repository.ts
+
+const requireVariable = (env, name) => {
+    const value = env[name];
+    if (!value)
+        throw new Error(`the runner did not set ${name}`);
+    return value;
+};
+const openRepository = async ({ env, token, signal }) => {
+    const url = requireVariable(env, 'GITHUB_API_URL');
+    const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
+    const api = openApi({ url, token, signal });
+    return { api, path, login: await ownLogin(api, url, env) };
+};
+const ownLogin = async (api, url, env) => {
+    const user = await unlessDenied(api.request('GET', 'user'));
+    if (user !== undefined)
+        return user.login;
+    if (api.isGitea)
+        return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
+    const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
+    const reply = await unlessDenied(api.request('POST', graphql, { query: '{ viewer { login } }' }));
+    return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
+};
+const markerOf = (subject) => `<!-- etcd ${subject}:`;
+const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))));
+
+;// CONCATENATED MODULE: ./src/forge/plan-comment.ts
+
+const planMarker = (subject, { commit, digest }) => `${markerOf(subject)} ${commit} ${digest} -->`;
+const parsePlanMarker = (body) => {
+    const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
+    return commit === undefined ? undefined : { commit, digest };
+};
+const findPlanComment = async (repository, pull, subjects) => {
+    const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
+    return ownPosts(repository, comments, subjects).at(-1);
+};
+
+;// CONCATENATED MODULE: ./src/forge/notify.ts
+// The post step bundles this file.
+
+
+
+
+
+
+const KINDS = {
+    comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
+    issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
+};
+const notify = async (notification, access) => {
+    const { ci, signal } = access;
+    const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
+    try {
+        await withRetries(send, { log: (line) => ci.info(line), signal });
+    }
+    catch (error) {
+        if (signal?.aborted)
+            return false;
+        const { what, permissions } = KINDS[notification.kind];
+        const { why, next } = explainApiError(error, permissions);
+        ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
+    }
+    return true;
+};
+const runUrl = async ({ api }, env) => {
+    const server = api.isGitea
+        ? await unlessDenied(api.request('GET', 'version'))
+        : undefined;
+    return githubRunUrl(env, server?.version);
+};
+const pullRequestOfEvent = async (env) => {
+    const event = jsonFields(await (0,promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
+    const { number, head } = (event['pull_request'] ?? {});
+    return number && head?.sha ? { number, commit: head.sha } : undefined;
+};
+const updateComment = async (notification, access) => {
+    const { cluster, subjects, digest, markdown } = notification;
+    const { ci, env } = access;
+    const pull = await pullRequestOfEvent(env);
+    if (pull === undefined)
+        return ci.warning('No plan comment was posted, because no pull request started this run.');
+    const repository = await openRepository(access);
+    const { api, path } = repository;
+    const body = [
+        planMarker(subjects[0], { commit: pull.commit, digest }),
+        `Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
+        markdown,
+    ].join('\n\n');
+    const existing = await findPlanComment(repository, pull.number, subjects);
+    const comment = existing
+        ? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
+        : await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
+    ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
+};
+const findOpenIssues = async (repository, subjects) => {
+    const { api, path, login } = repository;
+    // Gitea cannot filter by the account of its workflows.
+    const filter = api.isGitea ? { type: 'issues' } : { creator: login };
+    const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
+    return ownPosts(repository, open, subjects).filter((issue) => !issue.pull_request);
+};
+const updateIssue = async ({ subjects, problem }, access) => {
+    const { ci, env } = access;
+    const repository = await openRepository(access);
+    const { api, path } = repository;
+    const commentAndEdit = async ({ number }, body, edit) => {
+        await api.request('POST', `${path}/issues/${number}/comments`, { body });
+        await api.request('PATCH', `${path}/issues/${number}`, edit);
+    };
+    const issues = await findOpenIssues(repository, subjects);
+    if (problem === undefined) {
+        for (const issue of issues) {
+            const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
+            await commentAndEdit(issue, recovered, { state: 'closed' });
+            ci.info(`Closed the issue: ${issue.html_url}`);
+        }
+        return;
+    }
+    const marker = `${markerOf(subjects[0])} ${problem.fingerprint} -->`;
+    const oldest = issues.at(-1);
+    if (oldest?.body?.startsWith(marker))
+        return ci.info(`The issue already reports this: ${oldest.html_url}`);
+    const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
+    const body = [marker, lead, problem.markdown].join('\n\n');
+    if (oldest) {
+        await commentAndEdit(oldest, body, { body });
+        return ci.info(`Updated the issue: ${oldest.html_url}`);
+    }
+    const issue = await api.request('POST', `${path}/issues`, {
+        title: `etcd ${subjects[0]} failed`,
+        body,
+    });
+    ci.info(`Opened an issue: ${issue.html_url}`);
+};
 
 ;// CONCATENATED MODULE: external "node:os"
 var external_node_os_namespaceObject = require("node:os");
@@ -3876,33 +3717,18 @@ var external_node_fs_namespaceObject = require("node:fs");
 
 
 
-/** The dialect for `. ./etcd-deploy.env` in a shell. */
 const SHELL = {
     quote: (value) => (/^[\w.:/@%+,-]*$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`),
     maxBytes: Infinity,
     maxLines: Infinity,
 };
-/**
- * GitLab's dialect, which has no quotes. Later jobs expand variables in a value, unless the `$` is doubled. A
- * larger file, or one with more variables, fails the job. 20 is the default of a self-managed instance:
- * https://docs.gitlab.com/ci/yaml/artifacts_reports/#artifactsreportsdotenv
- */
 const GITLAB = {
     quote: (value) => value.split('$').join('$$'),
     maxBytes: 5 * 1024,
     maxLines: 20,
 };
-/**
- * The prefix differs from that of inputs, so that a later job does not take an inherited output for an input.
- */
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
-/** Outputs that are set even in runs that have nothing to list in them. */
 const LISTS = (/* unused pure expression or super */ null && (['snapshots', 'findings', 'remaining']));
-/**
- * Formats outputs as lines `ETCD_DEPLOY_OUTPUT_NAME=value`. If the file is too large, the longest values are
- * emptied. If there are too many lines, empty ones are dropped first, then the longest. `leftOut` names the
- * lost values.
- */
 const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
     const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
     // Lines that say nothing must not take the place, or the bytes, of a value.
@@ -3933,10 +3759,8 @@ const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
     }
     return { text: [...lines.values()].join(''), leftOut };
 };
-/** The value must be quoted already. */
 const dotenvLine = (name, value) => `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`;
 const byteLength = (line = '') => Buffer.byteLength(line);
-/** Replaces line ends and control characters with spaces: no quoting makes them safe in a dotenv file. */
 const oneLine = (value) => value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
 const FILES = {
     outputs: 'etcd-deploy.env',
@@ -3944,11 +3768,6 @@ const FILES = {
     testReport: 'etcd-deploy-junit.xml',
     metrics: 'etcd-deploy.prom',
 };
-/**
- * Returns a `Ci` that reports through files and the exit status. It cannot mask secrets, so callers must
- * redact their texts. It first removes the result files of an earlier run, which could be mistaken for this
- * run's.
- */
 const fileCi = (log, { folder, form, setFailed }) => {
     if (folder !== undefined)
         removeEarlierResults(folder);
@@ -3995,12 +3814,7 @@ const fileCi = (log, { folder, form, setFailed }) => {
         },
     };
 };
-/** `startedAt` is the run's start time in ISO 8601 format. */
 const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
-/**
- * Checks whether a folder has an earlier run's result files, which this run should then replace. JSON reports
- * do not count: one may have been copied there for inspection.
- */
 const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
 const isResultFileName = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
 const removeEarlierResults = (folder) => {
@@ -4016,10 +3830,6 @@ const removeEarlierResults = (folder) => {
 ;// CONCATENATED MODULE: ./src/inputs/tilde.ts
 // The post step bundles this file, so it imports nothing of the other inputs.
 
-/**
- * Replaces a leading `~` with the user's home directory. YAML never expands it, and a shell does not after
- * `=` or `@`.
- */
 const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () => env.HOME || (0,external_node_os_namespaceObject.homedir)());
 
 ;// CONCATENATED MODULE: ./src/place.ts
@@ -4028,10 +3838,7 @@ const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () =
 
 
 
-/**
- * Derives the run's URL, user, SSH agent socket and folders (cache, temporary, results) from the environment.
- * On GitHub, results go to the temporary folder, and the last two arguments are ignored.
- */
+
 const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
     const agentSocket = env['SSH_AUTH_SOCK'];
     if (system === 'github') {
@@ -4061,29 +3868,111 @@ const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) =>
     };
 };
 const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
-/**
- * Forgejo numbers runs per repository, GitHub and Gitea globally. Returns an empty string if a variable for
- * the URL is missing.
- */
-const githubRunUrl = (env) => {
-    const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = env;
-    const id = env['FORGEJO_ACTIONS'] === 'true' ? env['GITHUB_RUN_NUMBER'] : env['GITHUB_RUN_ID'];
-    return server && repository && id ? `${server}/${repository}/actions/runs/${id}` : '';
+
+;// CONCATENATED MODULE: ./src/report/redact.ts
+
+
+const MIN_LINE_LENGTH = 8;
+const COMMON_LINE = /^-----|^(?:Proc-Type|DEK-Info|Comment):/;
+const MASK = '***';
+const makeRedactor = (secrets) => {
+    const needles = [...new Set(secrets.flatMap(secretPartsToHide).flatMap(withQuotedForm))];
+    if (needles.length === 0)
+        return (text) => text;
+    const mask = (text) => maskSpans(text, needles.flatMap((needle) => findOccurrences(needle, text)));
+    return (text) => maskMessage(text, mask);
+};
+const withQuotedForm = (secret) => [secret, singleQuoted(secret).slice(1, -1)];
+const secretPartsToHide = (secret) => {
+    const whole = secret.trim();
+    if (whole === '')
+        return [];
+    // Output usually shows a key line by line. Some secrets have their line ends written as `\n`, which may
+    // also be part of the secret itself.
+    const lines = [/\r\n|\r|\n/, /\r\n|\r|\n|\\r|\\n/]
+        .flatMap((end) => whole.split(end))
+        .map((line) => line.trim());
+    return [whole, ...lines.filter((line) => line.length >= MIN_LINE_LENGTH && !COMMON_LINE.test(line))];
+};
+const findOccurrences = (needle, text) => {
+    const spans = [];
+    let [start, end] = [0, 0];
+    for (let at = text.indexOf(needle); at !== -1; at = text.indexOf(needle, at + 1)) {
+        if (at > end) {
+            if (end > 0)
+                spans.push([start, end]);
+            start = at;
+        }
+        end = at + needle.length;
+    }
+    return end > 0 ? [...spans, [start, end]] : spans;
+};
+const maskSpans = (text, spans) => {
+    const pieces = [];
+    let end = -1;
+    for (const span of [...spans].sort(([a], [b]) => a - b)) {
+        if (span[0] > end)
+            pieces.push(text.slice(Math.max(end, 0), span[0]), MASK);
+        end = Math.max(end, span[1]);
+    }
+    return pieces.join('') + text.slice(Math.max(end, 0));
+};
+const maskableLines = (secret) => [...new Set(secretPartsToHide(secret))].filter((part) => !/[\r\n]/.test(part));
+const MIN_LENGTH_IN_NAMES = 12;
+const ENUM_FIELDS = new Set([
+    'kind',
+    'kinds',
+    'operation',
+    'phase',
+    'parts',
+    'act',
+    'asBefore',
+    'latencyMethod',
+    'severity',
+    'result',
+]);
+const IDENTIFIER_FIELDS = new Set(('name of time member members memberId id endpoint clusterId leader peerUrls clientUrls version storageVersion to from took raftTerm raftIndex ' +
+    'alarms path sha256 revision planDigest startedAt runUrl reportPath rolled reverted untouched before after keep onlyHosts').split(' '));
+const redactAll = (data, redaction) => redactField('', data, redaction);
+const redactField = (field, data, redaction) => {
+    if (typeof data === 'string') {
+        if (ENUM_FIELDS.has(field))
+            return data;
+        return IDENTIFIER_FIELDS.has(field) ? redaction.redactName(data) : redaction.redact(data);
+    }
+    if (Array.isArray(data))
+        return data.map((item) => redactField(field, item, redaction));
+    if (typeof data !== 'object' || data === null || Object.getPrototypeOf(data) !== Object.prototype)
+        return data;
+    return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, redactField(key, value, redaction)]));
+};
+const makeSecretRegistry = () => {
+    const secrets = [];
+    let text = makeRedactor(secrets);
+    let name = makeRedactor(secrets);
+    return {
+        keep: (secret) => {
+            secrets.push(secret);
+            text = makeRedactor(secrets);
+            name = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
+        },
+        redact: (shown) => text(shown),
+        redactName: (shown) => name(shown),
+    };
 };
 
-;// CONCATENATED MODULE: external "node:fs/promises"
-var promises_namespaceObject = require("node:fs/promises");
 ;// CONCATENATED MODULE: external "node:crypto"
 var external_node_crypto_namespaceObject = require("node:crypto");
 ;// CONCATENATED MODULE: external "node:stream/promises"
 var external_node_stream_promises_namespaceObject = require("node:stream/promises");
+;// CONCATENATED MODULE: external "node:zlib"
+var external_node_zlib_namespaceObject = require("node:zlib");
 ;// CONCATENATED MODULE: ./src/etcd/releases/release-digests.json
 var release_digests_namespaceObject = /*#__PURE__*/JSON.parse('{"sc":{"3.7.3":{"amd64":"5dfa9cc3b3ce3b4b491fbcc2057d3daa166bcc6676f743fcd20f8e5760cb9775","arm64":"ce4c08f5f43d99f0d1993552ce2906829c0366077a97e5e52529337f151a29fb"},"3.7.2":{"amd64":"3a3679bc51a4ee9d30bccea1da7cd4fe62c6fc1d2ca1255068d2c53bf3026135"},"3.7.1":{"amd64":"e8cd3fa8064c98137c5dbd78b76f969417ace84efb83c481041d7a52ffdd8fb9"},"3.6.17":{"amd64":"5c6365e03d0c81f605458f3f9a115f6daaebca08d1fb42d3ab0f1a38fd30909c"},"3.6.16":{"amd64":"c8c0d96d8292ef085deabbf735e9561d3d396768e4d606df005aa25964f21911"},"3.6.15":{"amd64":"b51d86e6bff2168de5ba8cd631c0fe6c785c7a1b32b083079f5677d6b7e2772c","arm64":"567d9b8fa9e75b349600d2b64ef9bf6bc6d512cea75a2ce1c39b1b3046131244"},"3.6.14":{"amd64":"ffe840ff9295808e88cce2794a18a5ac87f12a5203c8314d0bf6aa119b41bac5","arm64":"fa1b80565ee6fc2df1ae6f57a508b221f3ecc7d591c317c581cd8281b0842b3e","ppc64le":"1155c5eaff94906f138104f1df71d8c6c99e15ae24f50e5b7120bab25e5e2a1e"},"3.6.13":{"amd64":"b4928654aed84d90952620c7144555e4186d795e1e7414e65fe0cf6265fd0465","arm64":"5ab53ff70301fa9d782fa4b59fdfc1fae49ffdf427a0afb3cd313a93449800fc","ppc64le":"9ce0405b83fa4c2fb92727ab6b46f011078057b28b3381c8ec6f42697eed33bd"},"3.6.12":{"amd64":"d2564bb50b58e52fbaf3bde4a9561a1d04e20cdc761f795580e4d615d5d41355","arm64":"147afc710e164fa342ad8561bcca8903f3913bd9fb9ae0c83c857b1d868189cc","ppc64le":"2888e1a443dfe2294b463fb1e735c0e57de9dc6cd02397ce1596ddf3ba78242d"},"3.6.11":{"amd64":"8756f7a4eaf921668a83de0bf13c0f65cae9186a165696e3ae8396afe6f557ed","arm64":"5302f1a6157c34eb0568c75fba9d06da98353576df04399f08645bef634acd2d","ppc64le":"4031a332e71c263ed054a9149761d77dfd57f1bcc301b2aa0e2b1b6079af7095"},"3.6.10":{"amd64":"ed579fafab5701e3aaa95509969e7bc74776a4ae5269d32e3928408b406456ec","arm64":"e40dc34b7a512b99c651f7700c1014e9b76e02415e2e24365b248966b173524c","ppc64le":"2892716d2826deed1ea392c91651ebabe1da35c5e71964d842fdcd424adb71c1"},"3.6.9":{"amd64":"633136f13fcadac52e5c0ddcb97912643af6fcb9cb362e75774d0f96f7666396","arm64":"b51e433724325b66770019c4819d091b8965d2e81c07571a46e0619da1c8ece6","ppc64le":"bd21e07aa8f19308c96986bf9457f779ba8103a3204066bb89c8c3fb7a1e47dc"},"3.6.8":{"amd64":"cf9cfe91a4856cb90eed9c99e6aee4b708db2c7888b88a6f116281f04b0ea693","arm64":"438f56a700d17ce761510a3e63e6fa5c1d587b2dd4d7a22c179c09a649366760","ppc64le":"3b9bb486b0eb8d79b30410749ec26e174db075956c9ecb533b313b9263e7ba78"},"3.6.7":{"amd64":"cf8af880c5a01ee5363cefa14a3e0cb7e5308dcf4ed17a6973099c9a7aee5a9a","arm64":"ef5fc443cf7cc5b82738f3c28363704896551900af90a6d622cae740b5644270","ppc64le":"de3b1ed50fc8868cdd56b12b0cd81d6740bf53edbca570400a78e530e4829b7b"},"3.6.6":{"amd64":"887afaa4a99f22d802ccdfbe65730a5e79aa5c9ce2c8799c67e9d804c50ecedb","arm64":"8a15f5427c111ff4692753682374970fb68878401d946c2c28bdad6857db652f","ppc64le":"e4f528b63a731e9b96f5d10f55ce096223fb4e1bc1778aa2535a3d47e9a129e5"},"3.6.5":{"amd64":"66bad39ed920f6fc15fd74adcb8bfd38ba9a6412f8c7852d09eb11670e88cac3","arm64":"7010161787077b07de29b15b76825ceacbbcedcb77fe2e6832f509be102cab6b","ppc64le":"3cf99879c7c5b8678a0ec2edf9102b268ea934584db2850f049d89ed8e36b61c"},"3.6.4":{"amd64":"4d5f3101daa534e45ccaf3eec8d21c19b7222db377bcfd5e5a9144155238c105","arm64":"323421fa279f4f3d7da4c7f2dfa17d9e49529cb2b4cdf40899a7416bccdde42d","ppc64le":"2910fc73e42e1eeb9cc7da8080b821c7649558465e0e6122e49afce832e4b9da"},"3.6.3":{"amd64":"3f3b4aa9785d86322c50b296eebdc7a0a57b27065190154b5858bf6a7512ac10","arm64":"4b39989093699da7502d1cdd649c412055a2bddd26b3d80ed87d0db31957075c","ppc64le":"de8ee412ee2669483fd9c730e915c5bd4fe113ba33be4a70305d13ff35e1f919"},"3.6.2":{"amd64":"4b5d55d61e2218fab7c1cc1c00b341c469159ecde8cedd575fa858683f67e9f4","arm64":"79d0a2488967aa07ecfde79158b1dab458158522f834810c2827eecac4695a31","ppc64le":"bf79b9d4c7e9f86e611e73de9fe54a195bc0ad54aeb17200b1c8bda3c4119705"},"3.6.1":{"amd64":"1324664bfe56d178d1362a57462ca5a7b26a6d2cbe9e1c94b6820e32cb82d673","arm64":"5f8ed6e314df44128c218decbf0d146cf882583d05c6f6d9023ce905d232aaec","ppc64le":"bb87fcd0ea4b9fabf502703512c416ca1d9f4082679cb7f6dbc34bed3dfc13f6"},"3.6.0":{"amd64":"42305b0dcbba7b6fdff0382d0c7b99c42026c88c44847a619ab58cde216725d9","arm64":"81477b120ef66ff338fe7de63d894e5feec17e6e1f1d98507676832e089d9b58","ppc64le":"1180d06e3a3787ab65078d9a488f778a4712c59cc82d614abde80c5d06efe38f"},"3.5.35":{"amd64":"ca9f94cdc80be66923ef571d82b128819d0f5f3aa9f01522bafd991618ee29d1"},"3.5.33":{"amd64":"5025b5b24d81a9616b6e284ccd439b9a3df055ef8fdcdc142af3ec8f6a3b3c95","arm64":"0764c5c0acef155f4bfa0487791cc5776adef66315bf16ec0653883bfd463a90","ppc64le":"5cb42e4533380e26c89497d898e016e8604a5f1a48bc2fb1d947194abf63842b"},"3.5.32":{"amd64":"83532f9290ee89106c4c9d0467220f65623c1faadaab800d727f7beccce4d7dd","arm64":"89f3ec49bc026c77ab5862c34f0623f09b48ec75e659082c92829669c6e36b3c","ppc64le":"fdf4f4878c23f16982cf38e5d9994f30808807613105c5fed1b1a70da089b076"},"3.5.31":{"amd64":"e76b75c73b10196dfeb1c52fcdf9f4014e51f3082f65f28fb2e69a7bec1f916b","arm64":"1fc441acb75486c076db0900470b18da61ee529a5d54df7c619dfc12dd13b984","ppc64le":"adf8f35410b6e95ad988cb31c61dcac37363dc2fe1beaa7bb7f9cba3a4dec67f"},"3.5.30":{"amd64":"a495115162845640be08c6cda069ff961260dbced53207c5a83b1b006ff2ea8e","arm64":"4d19473d2567a58e1dbf556e0813b91d506666e58d23bfd5370660c67639eb5e","ppc64le":"5f5412fb68aa87df05c5c6e75ffca458ee43e00f23ae43122e81201eaf0187fc"},"3.5.29":{"amd64":"7692f812db0bfeee3a731c45046864cf729e552bad82ce7cb5b507053d033267","arm64":"10817d916de91fdab373947977682e083f0a1ac7f37650c1b690c2a746e4c269","ppc64le":"3c198d0a0a5e76c0828568c34c1b8811c29830ca62c64043e18474b2625ecadb"},"3.5.28":{"amd64":"e11b6fab2ffbf0a1d6ee8f6227594045a19e0974ec779c42b8b5bb1942b2abe0","arm64":"779a741604d2ff45240b277812f6c300bca71754adfd8de1436a3f2df3a18e67","ppc64le":"f928b7f0e615d8125640c0840121ad0001d0736531fd0b95ad24514a8ce0ba3b"},"3.5.27":{"amd64":"0aad9a9e4e0817a021e933f9806a2b2960a62f949ad5a3d6436d8886945cb1bc","arm64":"1277309f540c5a0329c428f95455c9f76d24f768c8d28fd2753e891c379053fa","ppc64le":"b41d488dcd579e780f49f5bd747e9386e17e1376ffb77bfff061f7944818a678"},"3.5.26":{"amd64":"0a682a91201dc8351d507210bc30b021a11e254eab806f03224b51e8fad29abb","arm64":"93ac1667df0e178ea6d152476ce4088df4075604fe4bc7f85f4719e863cd030b","ppc64le":"9678ddaced9fcd4878b76b0b76c9c2a3638a70bdc362c9f4cb25ecc48de2c6d3"},"3.5.25":{"amd64":"168af82b59772e1811a9af7b358d42f5c6df44e0d9767afb006ecf12c4bbd607","arm64":"419dce0b679df31cc45201ef2449b7a6a48e9d241af01741957c9ac86a35badc","ppc64le":"0dee64e99a43a06dd9541a40a18b52c7309eb1682a2a32740d4bdf358296c007"},"3.5.24":{"amd64":"042497e2ddcee06f22e5d486d81f58affa26b53ee423e2a6aaca3d3ea98c8191","arm64":"efc01f6b3fbef0f000cb53bcad4845c116d7fdd8769ca39d9c40d2fe4d2e509f","ppc64le":"4b252266a59a00c0f608f481c836fb469d2cd0f60ecbc119c4f1fe0611910ab1"},"3.5.23":{"amd64":"8b50d62d38cb2de005b42227dd14b33f6e01758970f248f9257789ecfaf634c9","arm64":"d95118595a9556a29775f99c1ef2ee16f6be113df76b7178643a2bfd6a6f37c3","ppc64le":"9b9caa29715f387633c6f3639efd3b85284665f7e8632551c904c9859edbb7a8"},"3.5.22":{"amd64":"20174ab70a6f3df94da13ecac4610f42c47d25af82426f21c112c2c841ec499a","arm64":"22aca5a253c4a9f2850300b0a1dd209587586ff0e985f5cb1c34e9e5edc07848","ppc64le":"4dbe98bf5fd82a0f9295bd7ab47429381ab0a80f1e83861c50b01452fa515353"},"3.5.21":{"amd64":"adddda4b06718e68671ffabff2f8cee48488ba61ad82900e639d108f2148501c","arm64":"95bf6918623a097c0385b96f139d90248614485e781ec9bee4768dbb6c79c53f","ppc64le":"6fb6ecb3d1b331eb177dc610a8efad3aceb1f836d6aeb439ba0bfac5d5c2a38c"},"3.5.20":{"amd64":"9ac85616fb8c0e45f485074dde0258ca2b7b42f1dd5320821af5a8b66daf7072","arm64":"f034232e6fb64b0d89c45fd78b8b4c3e9fb8d69605dddddcdebf5d7cd96a1531","ppc64le":"563bdac64fc92442cf366c02294dff1cbbd3885a86dbcf7f2e87d9388c3b3223"},"3.5.19":{"amd64":"16ae742def5f330800590e8d505d72830a3b0b7012e559e6bd76f0bc9864bf42","arm64":"a786fd2c92c3c0404586ffedf1b318e4944a17aefed1fa6566f5712ddb8359ad","ppc64le":"cc8651929f4d5794892eeeabf612a243ea6233125bc5f8b0f711118736e2710f"},"3.5.18":{"amd64":"6ddde039a7a506badf34e7edfb38e1ea90e36f05c8cfceba602045df623d86fa","arm64":"c2bcaf465537d6d47c8bb82a69e31f786f32257050e3bca445bc4e63479ec714","ppc64le":"ad90260978a9a94572c8aedfa3c4ab225a451e84ab01a1df35e4124863672999"},"3.5.17":{"amd64":"eff6ac621d41711085d0f38fab17d8fa3705f6326c3ff11301a1f5a71fc94edd","arm64":"7d717a62520bf39fa1115dfbb1df79479ff74b5eda0914f4132bfa60a48b9549","ppc64le":"5c737b586a1ebcc12bf0d68a2b56583764f4aba82ab4934629626da93d4a9ecc"},"3.5.16":{"amd64":"b414b27a5ad05f7cb01395c447c85d3227e3fb1c176e51757a283b817f645ccc","arm64":"8e68c55e6d72b791a9e98591c755af36f6f55aa9eca63767822cd8a3817fdb23","ppc64le":"33322806f4a2aa3d4947a4d42ec6a120296535e7f00e2f9d74e515e9386333e0"},"3.5.15":{"amd64":"3f6b48d8c2844699f2b19c1880508ecf63e1489769ed37ebb97495d5cd848a89","arm64":"5aa28b435edb1f22bf6455f754e16a13e3e4eb1ad8fc7c22ad47aa8e722febf2","ppc64le":"6512f7308a0d0af7c9bb46bca1c4f4e816304304d838d1045ae21d9772c5490e"},"3.5.14":{"amd64":"b0b34298f53f6830f08e7ddc57fc74dc45563216a66e94d9e6b0b9e0b0281b34","arm64":"90510c79c4aae3c3313691f5770fc53b3ac883338fc0254bf8d22460acd3c19d","ppc64le":"01681d4d33bba5130c9cffca42c35b0f68e0d991b0b4ee65dab6fd36568d4fee"},"3.5.13":{"amd64":"31e6fcbee0e8c3df27cf1ba69b522e338377f5ed6447f5d05700aee367f3b7e7","arm64":"2854993bf622764ccdeb7a146fae2965cb0fcba93c5c8f391e0d5f153c8a7a02","ppc64le":"f372b524e2c118dbb0dbe1097474a072fc93bc30da65efa92999137303bcd9a7"},"3.5.12":{"amd64":"f2ff0cb43ce119f55a85012255609b61c64263baea83aa7c8e6846c0938adca5","arm64":"31f30c01918771ece28d6e553e0f33be9483ced989896ecf6bbe1edb07786141","ppc64le":"ebd8060508d572678d8d1e4f90f87863e3a6cfcba856ceca32379b03251c0597"},"3.5.11":{"amd64":"e256885e753dc99001335e099d3c2eb8cf21a865a087ee4d7e3665752ae5929a","arm64":"6edf0cddc8fa2d7674129abe2e44d5a37cc3a6e3b500c13c6cbc2ed2ecf08bf4","ppc64le":"a2e70b291811fa8ccc34cc7d297bf7d31e3af790bc31e54cad034a49e9db2eb7"},"3.5.10":{"amd64":"26e90d024fa2310bc52bb40e7f2132e81640b55f8fc446c00ae07e30af2a44fd","arm64":"ff74a6018d9b2a1320bff30e5a11b4f2f5c2a3d147df8a8bad53c01b9f800ee1","ppc64le":"10cd8e4ecf6718b9712bf2edfac2e4924d7f21dbe58d368e6e10578c85bd8c01"},"3.5.9":{"amd64":"d59017044eb776597eca480432081c5bb26f318ad292967029af1f62b588b042","arm64":"bb201c106a61bbab59e2d9f37f4bdff99d50201f513c66b4578741eab581fb28","ppc64le":"551539ebb344ebdc77f170ea51512a6cda35877ffdcbd8b3316b2495a8b2bd87"},"3.5.8":{"amd64":"d4c1b8d90ad53658f12ffc293afc5694b7bc6cb093af609188649a799e1cc8dc","arm64":"3f4441b293a2d0d4d2f8b2cd9504376e15818f7b865ef4b436e8e6f865f895ff","ppc64le":"20e28302c1424b1a3daf7d817f2662e4c64e395a82765d1696cb53cb6bc37a4e"},"3.5.7":{"amd64":"a43119af79c592a874e8f59c4f23832297849d0c479338f9df36e196b86bc396","arm64":"1a35314900da7db006b198dd917e923459b462128101736c63a3cda57ecdbf51","ppc64le":"e861aa6acd4d326ec01bfa06fffb80d33f3f8c26e0eb8b73e4424578d149bd04"},"3.5.6":{"amd64":"4db32e3bc06dd0999e2171f76a87c1cffed8369475ec7aa7abee9023635670fb","arm64":"888e25c9c94702ac1254c7655709b44bb3711ebaabd3cb05439f3dd1f2b51a87","ppc64le":"e235cb885996b8aac133975e0077eaf0a2f8dc7062ad052fa7395668a365906b"}}}');
 ;// CONCATENATED MODULE: ./src/etcd/releases/release.ts
 
 
 
-/** All architectures, in etcd's own order (etcd scripts/build-release.sh). */
 const ARCHITECTURES = (/* unused pure expression or super */ null && (['amd64', 'arm64', 'ppc64le', 's390x']));
 const ARCH_OF_MACHINE = new Map([
     ['x86_64', 'amd64'],
@@ -4091,10 +3980,6 @@ const ARCH_OF_MACHINE = new Map([
     ['ppc64le', 'ppc64le'],
     ['s390x', 's390x'],
 ]);
-/**
- * Maps the output of `uname -m` to etcd's architecture. Throws Failure, naming the host `where`, if etcd
- * publishes no binaries for it.
- */
 const archOfMachine = (machine, where) => {
     const arch = ARCH_OF_MACHINE.get(machine);
     if (arch)
@@ -4106,7 +3991,6 @@ const archOfMachine = (machine, where) => {
         next: 'use a host of one of these types',
     });
 };
-/** Returns the names and URLs of the archive of release X.Y.Z. `baseUrl` has no trailing slash. */
 const release_releaseArchive = (baseUrl, version, arch) => {
     const folder = `etcd-v${version}-linux-${arch}`;
     const fileName = `${folder}.tar.gz`;
@@ -4117,15 +4001,16 @@ const release_releaseArchive = (baseUrl, version, arch) => {
         sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
     };
 };
-/** Returns the first SHA-256 in `archive-sha256` that applies to an archive. */
+const release_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
+const release_releaseOfFolder = (name) => {
+    const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? [];
+    const arch = ARCHITECTURES.find((known) => known === given);
+    return version === undefined || arch === undefined ? undefined : { version, arch };
+};
 const release_givenDigest = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
-/** Returns the SHA-256 (lower-case hex) of an official archive, or undefined if this action has none. */
 const release_pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
-/** The known digests by release, newest first, and by architecture. */
 const PINNED = release_digests_namespaceObject.sc;
-/** Returns the newest release of the same minor that has a known digest for this architecture, if any. */
 const release_newestPinned = (version, arch) => Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined);
-/** Looks up the digest of a file in a SHA256SUMS text (`<64 hex>  <file>` or `<64 hex> *<file>`). */
 const release_digestInSums = (sums, fileName) => {
     for (const line of sums.split(/\r?\n/)) {
         const match = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(.+)$/.exec(line.trimEnd());
@@ -4134,76 +4019,11 @@ const release_digestInSums = (sums, fileName) => {
     }
     return undefined;
 };
-/**
- * The release for a new cluster if `version` is not set: BEST_PATCH of a minor that other projects have run
- * for a while. An existing cluster is never upgraded to it unasked, so a newer action may raise it. 3.6.17
- * would also refuse `--force-new-cluster` on a log that lacks entries, but its digest for arm64 is not known
- * (December 2026).
- */
 const RECOMMENDED = '3.6.15';
-
-;// CONCATENATED MODULE: ./src/time/format.ts
-/** Formats the progress of a transfer: `12.3 of 22.5 MB (54 %)`, or `12.3 MB` without a total. */
-const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
-    ? formatMegabytes(bytes)
-    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
-const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
-/** Formats a time for a file name: 20261219T005007Z. */
-const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
-/**
- * Adds up a sequence of numbers with units, such as `1h2.5s`, each multiplied by its unit's factor in
- * `worth`. Returns undefined for any other text.
- */
-const sumOfUnits = (text, worth) => {
-    if (text === '')
-        return undefined;
-    // The sticky flag makes each part begin where the previous one ended.
-    const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
-    let total = 0;
-    while (part.lastIndex < text.length) {
-        const [, number, unit = ''] = part.exec(text) ?? [];
-        if (number === undefined || !Object.hasOwn(worth, unit))
-            return undefined;
-        total += Number(number) * (worth[unit] ?? 0);
-    }
-    return total;
-};
-const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-/** Parses `30s`, `5m`, `1h30m`, `250ms` or `30d` into milliseconds; undefined if it is not a duration. */
-const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
-/** Formats a duration: `340 ms`, `1.2 s`, `2 min 5 s`. */
-const formatDuration = (ms) => {
-    if (Math.round(ms) < 1000)
-        return `${Math.round(ms)} ms`;
-    if (Math.round(ms / 100) < 600)
-        return `${(ms / 1000).toFixed(1)} s`;
-    const seconds = Math.round(ms / 1000);
-    return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
-};
-/** Formats a time to the second: 2026-12-19T00:50:07Z. */
-const formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
-/** Formats a time of day to the second: `00:50:07 UTC`. */
-const formatTimeOfDay = (date) => `${date.toISOString().slice(11, 19)} UTC`;
-/** Formats a time span that may be long, with its two largest units: `45 s`, `2 h 5 min`, `3 d`. */
-const formatAge = (ms) => {
-    const parts = [
-        [ms / UNIT_MS.d, 'd'],
-        [(ms / UNIT_MS.h) % 24, 'h'],
-        [(ms / UNIT_MS.m) % 60, 'min'],
-        [(ms / UNIT_MS.s) % 60, 's'],
-    ];
-    const first = parts.findIndex(([number]) => number >= 1);
-    const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1);
-    return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s';
-};
 
 ;// CONCATENATED MODULE: ./src/time/live.ts
 
 const live_EVERY_MS = 1000;
-/**
- * Returns a tracker of what a run is doing. Within its `during`, `report` gets the activities, or else the
- * title, and their duration every `everyMs`. The end of `during` clears all activities.
- */
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
     const entries = new Map();
     const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
@@ -4237,7 +4057,6 @@ const makeActivityReporter = (report, { now = () => performance.now(), everyMs =
         },
     };
 };
-/** Times the parts of a run, also those that fail. */
 class Phases {
     #done = [];
     async time(label, work, report) {
@@ -4254,7 +4073,6 @@ class Phases {
             report(ms);
         }
     }
-    /** The finished parts, in the order they ended. */
     get done() {
         return this.#done;
     }
@@ -4270,10 +4088,71 @@ const live_makeDownloadLogger = (fileName, write, now = Date.now) => {
     };
 };
 
+;// CONCATENATED MODULE: external "node:querystring"
+var external_node_querystring_namespaceObject = require("node:querystring");
 ;// CONCATENATED MODULE: external "node:stream"
 var external_node_stream_namespaceObject = require("node:stream");
-;// CONCATENATED MODULE: external "node:timers/promises"
-var external_node_timers_promises_namespaceObject = require("node:timers/promises");
+;// CONCATENATED MODULE: ./src/runner/download-errors.ts
+const OR_ARCHIVE = 'or download the release in an earlier step and set archive';
+const UNTRUSTED = /SELF_SIGNED|^UNABLE_TO_|^CERT_|^INVALID_(?:CA|PURPOSE)$|^PATH_LENGTH_EXCEEDED$/;
+// Node.js reads this variable only when it starts.
+const TRUST_CA = "if a private CA issued it, set NODE_EXTRA_CA_CERTS to that CA's PEM file before etcd-deploy starts";
+const download_errors_explainPermanentError = (error, { host, proxy }) => {
+    if (!(error instanceof Error))
+        return undefined;
+    const { code = '', message } = error;
+    if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
+        return {
+            why: `the certificate of ${host} is not valid now (${message})`,
+            next: `check the clock of this machine, have the certificate renewed, ${OR_ARCHIVE}`,
+        };
+    if (UNTRUSTED.test(code))
+        return { why: `the certificate of ${host} is not trusted (${message})`, next: TRUST_CA };
+    if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+        return {
+            why: `the certificate of ${host} is for another name (${message})`,
+            next: 'use a name from that certificate in download-base-url',
+        };
+    if (code === 'EPROTO' || code === 'ERR_SSL_WRONG_VERSION_NUMBER')
+        return {
+            why: `the TLS handshake with ${host} failed, as it does with a plain HTTP server`,
+            next: 'check the scheme and the port in download-base-url',
+        };
+    if (code === 'ENOTFOUND')
+        return {
+            why: `the name of ${host} cannot be resolved on this machine (${code})`,
+            next: `check download-base-url, set HTTPS_PROXY if this network needs a proxy, ${OR_ARCHIVE}`,
+        };
+    return proxy && explainProxyError(message, host, proxy);
+};
+const explainProxyError = (message, host, proxy) => {
+    const [, status, cause] = /^tunneling socket .*?, (?:statusCode=(\d+)|cause=(.*))/.exec(message) ?? [];
+    if (status === undefined && cause === undefined)
+        return undefined;
+    const why = `${proxy.name} ${status ? `answers ${status}` : `failed (${cause})`}`;
+    if (!proxy.isHttp)
+        return { why, next: `only HTTP proxies are supported; use one, ${OR_ARCHIVE}` };
+    if (status === '407')
+        return { why, next: "put the proxy's login into that variable, as http://USER:PASSWORD@HOST:PORT" };
+    if (status !== undefined)
+        return download_errors_isTemporaryStatus(Number(status))
+            ? undefined
+            : { why, next: `allow ${host} on the proxy, or add it to NO_PROXY if it needs no proxy` };
+    if (/self.signed|unable to (?:verify|get)/.test(message))
+        return { why, next: TRUST_CA };
+    return /ENOTFOUND|EPROTO/.test(message) ? { why, next: 'check the URL in that variable' } : undefined;
+};
+const download_errors_isTemporaryStatus = (status) => [408, 429].includes(status) || status >= 500;
+const LOGIN_ADVICE = {
+    none: `if the mirror needs a login, add it to download-base-url, as https://USER:PASSWORD@HOST/PATH, ${OR_ARCHIVE}`,
+    sent: 'check the user name and password in download-base-url, and that this user may read the file',
+    withheld: `the login is never sent to another server, so point download-base-url at the one that the mirror redirects to, ${OR_ARCHIVE}`,
+};
+const download_errors_adviceOnStatus = (status, { login }) => status === 401 || status === 403 ? LOGIN_ADVICE[login] : 'check download-base-url';
+const download_errors_adviceAfterRetries = ({ host, proxy }) => proxy
+    ? `check that ${proxy.name} is up and reaches ${host}, or set download-base-url or archive`
+    : `check that this machine reaches ${host} (no proxy was used; see HTTPS_PROXY and NO_PROXY), or set download-base-url or archive`;
+
 ;// CONCATENATED MODULE: ./src/runner/download.ts
 
 
@@ -4282,36 +4161,42 @@ var external_node_timers_promises_namespaceObject = require("node:timers/promise
 
 
 
+
+
+
+
 const REDIRECTS = (/* unused pure expression or super */ null && ([301, 302, 303, 307, 308]));
-const MAX_REDIRECTS = 5;
-/** Returns a URL without its user and password, for messages. */
-const download_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
-/**
- * Sends a GET and follows redirects, which http-client itself gets wrong for relative ones; throws for more
- * than five, or one that leaves https. The URL's user and password go only to its own host and port. An abort
- * rejects with the signal's reason, and the client's socket timeout then ends the request.
- */
-const httpGet = async (client, url, signal) => {
+const download_MAX_REDIRECTS = 5;
+const httpGet = async (newClient, url, route, signal) => {
     let address = new URL(url);
     const authorization = basicAuthorization(address);
     const { host } = address;
     for (let redirects = 0;; redirects++) {
-        const headers = authorization !== undefined && address.host === host ? { Authorization: authorization } : {};
-        const message = await getOnce(client, download_publicUrl(address.href), headers, signal);
+        route.host = address.host;
+        route.proxy = await prepareProxy(address);
+        route.login = authorization === undefined ? 'none' : address.host === host ? 'sent' : 'withheld';
+        const headers = route.login === 'sent' ? { Authorization: authorization } : {};
+        // A client keeps the agent of its first request, which fails after a redirect from http to https.
+        const message = await getOnce(newClient(), publicUrl(address.href), headers, signal);
         const { location } = message.headers;
         if (!REDIRECTS.includes(message.statusCode ?? 0) || location === undefined)
             return message;
         message.destroy();
-        const next = new URL(location, address);
-        if (redirects >= MAX_REDIRECTS)
-            throw new Error(`more than ${MAX_REDIRECTS} redirects`);
-        if (address.protocol === 'https:' && next.protocol !== 'https:') {
-            throw new Error(`it is redirected from https to ${download_publicUrl(next.href)}`);
-        }
-        address = next;
+        const why = redirects >= download_MAX_REDIRECTS ? `more than ${download_MAX_REDIRECTS} redirects` : whyNotFollowed(address, location);
+        if (why !== undefined)
+            throw downloadFailure(url, { why, next: "check download-base-url and the mirror's redirects" });
+        address = new URL(location, address);
     }
 };
-/** Sends one GET without following redirects. Rejects as soon as the signal is aborted. */
+const whyNotFollowed = (from, location) => {
+    if (!URL.canParse(location, from.href))
+        return 'it is redirected to an invalid URL';
+    const { protocol, host } = new URL(location, from);
+    if (protocol === 'https:' || protocol === from.protocol)
+        return undefined;
+    return `it is redirected ${protocol === 'http:' ? 'from https ' : ''}to ${protocol}//${host}`;
+};
+const downloadFailure = (url, facts) => new Failure({ what: `cannot download ${publicUrl(url)}`, ...facts });
 const getOnce = async (client, url, headers, signal) => {
     signal.throwIfAborted();
     const request = client.get(url, headers).then(({ message }) => {
@@ -4336,14 +4221,8 @@ const getOnce = async (client, url, headers, signal) => {
 const basicAuthorization = ({ username, password }) => {
     if (username === '' && password === '')
         return undefined;
-    const pair = `${decodeURIComponent(username)}:${decodeURIComponent(password)}`;
-    return `Basic ${Buffer.from(pair).toString('base64')}`;
+    return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`;
 };
-/**
- * The default limits allow slow links: at 256 kbit/s the 24 MB of a release take 13 min. A quarter of that
- * speed (8 kB/s) for a whole minute is a failure. An archive would then take an hour, and a trickling server
- * would never finish.
- */
 const DOWNLOAD_LIMITS = {
     stallMs: 20_000,
     windowMs: 60_000,
@@ -4352,19 +4231,14 @@ const DOWNLOAD_LIMITS = {
     backoffMs: 1000,
     maxBytes: 512 * 1024 * 1024,
 };
-/** The server does not have the file. Only the caller knows what that means, and what to advise. */
 class download_MissingDownload extends (/* unused pure expression or super */ null && (Failure)) {
 }
-/**
- * Downloads a URL into a file and hashes it, using the environment's proxy (HTTPS_PROXY, NO_PROXY). Network
- * errors, truncation, stalls, 429 and 5xx are retried; other statuses are final. Throws Failure, or the
- * reason of an abort. The caller must remove the file after a failure.
- */
 const download_downloadFile = async (url, path, options) => {
     const limits = { ...DOWNLOAD_LIMITS, ...options.limits };
     for (let attempt = 1;; attempt++) {
+        const route = { host: '', login: 'none' };
         try {
-            return await tryDownload(url, path, limits, options);
+            return await tryDownload(url, path, route, { ...options, limits });
         }
         catch (error) {
             options.signal?.throwIfAborted();
@@ -4372,39 +4246,37 @@ const download_downloadFile = async (url, path, options) => {
                 throw error;
             if (isDiskError(error))
                 throw diskFailure(url, path, error);
+            const permanent = explainPermanentError(error, route);
+            if (permanent)
+                throw downloadFailure(url, { ...permanent, cause: error });
             const why = error instanceof Error ? error.message : String(error);
             if (attempt >= limits.attempts) {
-                throw new Failure({
-                    what: `cannot download ${download_publicUrl(url)}`,
-                    why: `${why} (tried ${attempt} times)`,
-                    next: 'check that this machine reaches that address (a proxy is taken from HTTPS_PROXY), or set download-base-url or archive',
-                    cause: error,
-                });
+                const next = adviceAfterRetries(route);
+                throw downloadFailure(url, { why: `${why} (tried ${attempt} times)`, next, cause: error });
             }
             const waitMs = limits.backoffMs * 2 ** (attempt - 1);
-            options.onRetry?.(`Downloading ${download_publicUrl(url)} failed (${why}); next try in ${waitMs} ms.`);
+            options.onRetry?.(`Downloading ${publicUrl(url)} failed (${why}); next try in ${waitMs} ms.`);
             await sleep(waitMs, undefined, options.signal ? { signal: options.signal } : {}).catch(() => undefined);
             options.signal?.throwIfAborted();
         }
     }
 };
-/** Downloads a text of at most 1 MB into `path`, and returns it. */
 const download_downloadText = async (url, path, options) => {
     await download_downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } });
     return readFile(path, 'utf8');
 };
-/**
- * Makes one attempt to download a URL into a file, and returns its size and SHA-256. Throws if that fails,
- * stalls, or is too slow or too large; a Failure means that a retry cannot help.
- */
-const tryDownload = async (url, path, limits, { onProgress, signal }) => {
+const tryDownload = async (url, path, route, { limits, onProgress, signal }) => {
     const { HttpClient } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
-    const client = new HttpClient('etcd-deploy', [], {
-        allowRetries: false,
-        allowRedirects: false,
-        // This only ends requests after an abort. The timer below detects stalls, with a better message.
-        socketTimeout: 2 * limits.stallMs,
-    });
+    let client;
+    const newClient = () => {
+        client?.dispose();
+        return (client = new HttpClient('etcd-deploy', [], {
+            allowRetries: false,
+            allowRedirects: false,
+            // This only ends requests after an abort. The timer below detects stalls, with a better message.
+            socketTimeout: 2 * limits.stallMs,
+        }));
+    };
     const stopper = new AbortController();
     const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
     let bytes = 0;
@@ -4421,10 +4293,10 @@ const tryDownload = async (url, path, limits, { onProgress, signal }) => {
     signal?.addEventListener('abort', cancel);
     const stop = stopper.signal;
     try {
-        const response = await httpGet(client, url, stop);
+        const response = await httpGet(newClient, url, route, stop);
         timer.refresh();
         speedCheck.refresh();
-        checkStatus(response, url);
+        checkStatus(response, url, route);
         const total = contentLength(response);
         if (total !== undefined && total > limits.maxBytes)
             throw oversizedDownloadFailure(url, total);
@@ -4459,23 +4331,22 @@ const tryDownload = async (url, path, limits, { onProgress, signal }) => {
         clearTimeout(timer);
         clearInterval(speedCheck);
         signal?.removeEventListener('abort', cancel);
-        client.dispose();
+        client?.dispose();
     }
 };
 const slowDownloadError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
-/** Throws unless the status is 200: a plain Error if a retry may help, otherwise Failure. */
-const checkStatus = (response, url) => {
+const checkStatus = (response, url, route) => {
     const status = response.statusCode ?? 0;
     if (status === 200)
         return;
     response.destroy();
-    if (status === 429 || status >= 500)
+    if (isTemporaryStatus(status))
         throw new Error(`the server answers ${status}`);
-    const what = `cannot download ${download_publicUrl(url)}`;
+    const what = `cannot download ${publicUrl(url)}`;
     const why = `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`;
     if (status === 404 || status === 410)
         throw new download_MissingDownload({ what, why });
-    throw new Failure({ what, why, next: 'check download-base-url, and that this machine may read it' });
+    throw new Failure({ what, why, next: adviceOnStatus(status, route) });
 };
 const contentLength = ({ headers }) => {
     // The length of an encoded body is not the size of the file.
@@ -4484,16 +4355,14 @@ const contentLength = ({ headers }) => {
     const length = headers['content-length'];
     return length !== undefined && /^\d+$/.test(length) ? Number(length) : undefined;
 };
-/** Checks by its code whether an error comes from the runner's disk rather than the network. */
 const isDiskError = (error) => ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(error.code ?? '');
 const diskFailure = (url, path, cause) => new Failure({
-    what: `cannot keep the download of ${download_publicUrl(url)} on this machine`,
+    what: `cannot keep the download of ${publicUrl(url)} on this machine`,
     why: `writing ${path} fails with ${cause.code}`,
     next: 'free some space there, or point RUNNER_TOOL_CACHE to another directory',
     cause,
 });
-const oversizedDownloadFailure = (url, bytes) => new Failure({
-    what: `cannot download ${download_publicUrl(url)}`,
+const oversizedDownloadFailure = (url, bytes) => downloadFailure(url, {
     why: `it is too large for an etcd release (${bytes} bytes or more)`,
     next: 'check download-base-url',
 });
@@ -4508,18 +4377,14 @@ const oversizedDownloadFailure = (url, bytes) => new Failure({
 
 
 
-/** Computes the SHA-256 of a file, in lower-case hex. */
+
+
 const sha256OfFile = async (path, signal) => {
     const hash = createHash('sha256');
     await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash, signal ? { signal } : {});
     return hash.digest('hex');
 };
-/** No etcd release is smaller (the oldest have 9 MB), and no error page is larger. */
 const MIN_ARCHIVE_BYTES = 1_000_000;
-/**
- * Returns why a file cannot be a release archive, based on its first bytes and its size. Returns undefined if
- * it can be one.
- */
 const whyNoArchive = async (path) => {
     const handle = await open(path, 'r');
     try {
@@ -4537,9 +4402,7 @@ const whyNoArchive = async (path) => {
         await handle.close();
     }
 };
-/** An archive's cache directory is named after its digest, so it is never ambiguous. */
 const archiveFolder = (cacheDir, sha256) => join(cacheDir, sha256);
-/** Returns the path of the cached file with this digest, if there is one. A damaged file is removed. */
 const findCached = async (cacheDir, sha256, fileName, signal) => {
     const path = join(archiveFolder(cacheDir, sha256), fileName);
     if (!(await stat(path).catch(() => undefined))?.isFile())
@@ -4549,14 +4412,8 @@ const findCached = async (cacheDir, sha256, fileName, signal) => {
     await rm(path, { force: true });
     return undefined;
 };
-/** The prefix of all unfinished files in the cache. */
 const archive_PARTIALS = '.partial-';
-/** The prefix of this process's unfinished files in the cache. No other process ever uses it. */
 const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
-/**
- * Removes the unfinished files that an ended process left in the cache, and returns their names. `partial` is
- * the prefix that this process gave those files (see `PARTIAL`). A prefix of any other form removes nothing.
- */
 const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
     // An empty or shorter prefix would match the files of other processes.
     if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
@@ -4566,11 +4423,6 @@ const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
         await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
     return left;
 };
-/**
- * Runs `work` with a unique temporary path in the cache, and removes that path afterwards. `work` calls
- * `keep` to rename its finished file, at that path or `inside` it, to its final place. So a cached file is
- * always complete.
- */
 const withPartialFile = async (cacheDir, work) => {
     await makeCacheFolder(cacheDir);
     const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
@@ -4600,17 +4452,8 @@ const makeCacheFolder = async (folder) => {
         });
     }
 };
-/**
- * Provides the release archive for one architecture on the runner: from `archive`, the cache or a download.
- * Checks it against `archive-sha256`, else the pinned digest. Without either, warns, and uses a mirror's
- * SHA256SUMS or takes `archive` as it is. Throws Failure.
- */
 const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options);
-/**
- * Returns the path and digest of the release archive that the input `archive` names. Throws Failure if it is
- * missing, is no archive or has the wrong digest, and only warns if no digest is known.
- */
-const verifyLocalArchive = async ({ release, arch, warn, signal, }) => {
+const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) => {
     const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch);
     const file = await stat(path).catch(() => undefined);
     if (!file?.isFile()) {
@@ -4629,6 +4472,8 @@ const verifyLocalArchive = async ({ release, arch, warn, signal, }) => {
     }
     const expected = knownDigest(release, arch);
     const sha256 = await sha256OfFile(path, signal);
+    if (!isForTools || (expected && sha256 !== expected.sha256))
+        await requireRelease(path, release.version, arch);
     if (!expected) {
         warn(`The archive ${path} is used as it is: no checksum is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
             `it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`);
@@ -4638,7 +4483,28 @@ const verifyLocalArchive = async ({ release, arch, warn, signal, }) => {
     }
     return { path, sha256, origin: 'archive' };
 };
-/** Returns the cached archive, or downloads, verifies and caches it. Fetches an unknown digest first. */
+const requireRelease = async (path, version, arch) => {
+    const found = releaseOfFolder(await firstEntryOf(path));
+    if (found && found.version !== version)
+        throw new Failure({
+            what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,
+            next: `to use that release, set version to ${found.version}; otherwise provide the archive of ${version} ({version} in the path stands for each release)`,
+        });
+    if (found && found.arch !== arch)
+        throw new Failure({
+            what: `archive: ${path} is for ${found.arch}, but this run needs ${arch}`,
+            next: `provide the archive for ${arch} ({arch} in the path stands for each architecture)`,
+        });
+};
+const firstEntryOf = async (path) => {
+    const start = await readAll(createReadStream(path, { end: 4095 }));
+    try {
+        return gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1', 0, 100);
+    }
+    catch {
+        return '';
+    }
+};
 const obtainFromMirror = async (options) => {
     const { release, arch, cacheDir, signal, onProgress, limits } = options;
     const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch);
@@ -4678,10 +4544,6 @@ const knownDigest = ({ version, archiveSha256 }, arch) => {
         ? undefined
         : { sha256: pinned, source: `the checksum pinned for etcd ${version} on ${arch}` };
 };
-/**
- * Fetches an archive's digest from the mirror's SHA256SUMS, and warns that it cannot detect a forgery. Throws
- * Failure if that file cannot be downloaded or does not list the archive.
- */
 const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
     const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
     const address = publicUrl(sumsUrl);
@@ -4725,12 +4587,7 @@ const digestFailure = (what, sha256, expected, why) => new Failure({
 
 
 
-/** The name prefix of temporary directories for certificates. They hold no secrets. */
 const PUBLIC_FOLDER = 'etcd-deploy-public-';
-/**
- * Removes what the main step left on the runner and, if that step was killed, warns where it stopped. Hosts
- * need no cleanup: locks end with the connections, and hosts revert unconfirmed changes.
- */
 const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
     if (!finished) {
         ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
@@ -4743,19 +4600,13 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
     ];
     ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
-/** Returns the names of the removed directories. */
 const removePublicFolders = async (tempDir) => {
     const left = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
     for (const name of left)
         await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
     return left;
 };
-/** No run takes this long, so older files belong to no active run. */
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
-/**
- * Removes the temporary files that killed runs left on the runner more than a day ago, for systems without a
- * post step. Ignores all errors.
- */
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
     const kinds = [
         { folder: cacheDir, prefix: PARTIALS },
@@ -4778,12 +4629,12 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 
 
 
-/**
- * Runs the post step, a separate program on GitHub and compatible systems. It cleans up the runner and
- * reports where a killed main step stopped. It reads no input, knows no secret and never fails the job.
- */
+
+
+
 const post = async () => {
-    const ci = githubCi((text) => text);
+    const token = inputText('github-token');
+    const ci = githubCi(makeRedactor([token]));
     try {
         await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
             at: savedState(STATE.at),
@@ -4794,6 +4645,9 @@ const post = async () => {
     catch (error) {
         ci.warning(`Temporary files could not be removed from this machine: ${failure_errorSentence(error)}`);
     }
+    const notification = jsonFields(savedState(STATE.notification));
+    if (notification.kind)
+        await notify(notification, { ci, token, env: process.env });
 };
 void post();
 

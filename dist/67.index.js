@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 525;
-exports.ids = [525];
+exports.id = 67;
+exports.ids = [67];
 exports.modules = {
 
 /***/ 98655:
@@ -20,10 +20,6 @@ exports.modules = {
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
 
 
-/**
- * Returns each item of a stage with the host of its member, in the order of the items. Throws Error if a
- * member has no host.
- */
 const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
     const host = hosts.find(({ member }) => member.name === item.member);
     if (!host)
@@ -32,9 +28,7 @@ const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
 });
 const hostsOfItems = (context, items) => itemsWithHosts(context, items).map(({ host }) => host);
 const namesOfHosts = (hosts) => hosts.map(({ member }) => member.name).join(', ');
-/** Adds a clause about the state of the hosts to a Failure. Returns any other error unchanged. */
 const withState = (error, state) => error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
-/** Runs work on all hosts at once and waits for all. Throws every failure together, with `state` added. */
 const onAllHosts = async (hosts, state, work, signal) => {
     try {
         await awaitAll(hosts.map(work), { signal });
@@ -43,10 +37,6 @@ const onAllHosts = async (hosts, state, work, signal) => {
         throw withState(error, state);
     }
 };
-/**
- * Waits for all promises, even if one fails. Rethrows a single error. Combines several into one Failure, as
- * failed hosts or, with `where`, as failed steps there. A cancel counts only if nothing else failed.
- */
 const awaitAll = async (works, { where, signal }) => {
     const outcomes = await Promise.allSettled(works);
     const reasons = outcomes.flatMap((outcome) => outcome.status === 'rejected' ? [outcome.reason] : []);
@@ -67,12 +57,10 @@ const awaitAll = async (works, { where, signal }) => {
         cause: new AggregateError(failed),
     });
 };
-/** Waits for all promises, even if one fails, then throws the first failure or returns their results. */
 const awaitAllThenThrowFirst = async (works) => {
     await Promise.allSettled(works);
     return Promise.all(works);
 };
-/** Runs work on a host, then logs `what` ("new files staged") with the time that it took. */
 const logDuration = async ({ say }, { member }, what, work) => {
     const start = performance.now();
     await work();
@@ -94,14 +82,11 @@ const logDuration = async ({ say }, { member }, what, work) => {
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
-/** What a host sees of the connections to its member's ports. */
 
 
 
 
-/** A connection whose TLS handshake is rejected has ended long before this time is over. */
 const LASTING_MS = 500;
-/** Counts the addresses from which a connection to a port of the host stays open. Throws Failure. */
 const countLastingSources = async (session, port) => {
     const read = async () => {
         const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
@@ -117,7 +102,6 @@ const countLastingSources = async (session, port) => {
     const lasting = (await read()).filter((end) => before.has(end));
     return new Set(lasting.map((end) => end.split(':')[0])).size;
 };
-/** Tells for each socket whether it answers its own host without TLS. Throws Failure if the host does not. */
 const askWithoutTls = async (session, sockets) => {
     const { stdout } = await session.run({
         label: 'ask without TLS',
@@ -143,18 +127,15 @@ const askWithoutTls = async (session, sockets) => {
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
-/** Reads from a host's journal whether its member has crashed since etcd-deploy last restarted it. */
 
 
 
 
-/** systemd's message IDs (src/systemd/sd-messages.h). */
 const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5';
 const STARTED = '39f53479d3a045ac8e11786248231fbf';
 const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69';
 const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c';
 const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
-/** Throws Failure. */
 const readMemberHistory = async (site, version) => {
     const what = 'cannot check whether etcd has crashed since its upgrade';
     const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
@@ -169,10 +150,6 @@ const readMemberHistory = async (site, version) => {
         return history;
     throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, where: site.member, why: 'the output of its host is incomplete', ..._failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RETRY */ .p6 });
 };
-/**
- * Returns undefined if the output is incomplete. Both sources have gaps, so the larger count applies: a
- * reboot resets systemd's counter, and the journal may be rotated or kept only in memory.
- */
 const parseMemberHistory = (output, subject) => {
     const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
     const nowMs = Number(header?.get('NOW')) * 1000;
@@ -199,7 +176,6 @@ const parseFields = (text) => new Map(text.split('\n').map((line) => {
     const [name = '', ...value] = line.split('=');
     return [name, value.join('=')];
 }));
-/** Finds the audit entries of the member's upgrade to its version, and of its latest restart since then. */
 const findOwnEntries = (entries, { member, version }) => {
     let found = {};
     entries.forEach((fields, index) => {
@@ -248,10 +224,6 @@ const unexpectedExits = (entries) => {
 /* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
 
 
-/**
- * Returns the inputs and the observed facts for the report, so that the plan can be made again. Hides the
- * hooks' commands, and possible secrets in units, arguments and variables. Private keys are never read.
- */
 const recordFacts = (desired, observed, now) => {
     const { roll, operation, mode, ...others } = withoutSecrets(desired);
     const shown = {
@@ -266,12 +238,10 @@ const recordFacts = (desired, observed, now) => {
     const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
     return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides };
 };
-/** Turns the inputs in a report's record back into a `Desired`, so that its plan can be made again. */
 const recordedInputs = ({ desired }) => ({
     ...desired,
     ...(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationAndMode */ .SQ)(desired.operation, Boolean(desired.restore?.keys.length)),
 });
-/** Renames `handshake` to `wire` and `offlineData` to `remains`, as reports have them. */
 const toRecordedObservation = ({ hosts, offlineData, ...others }) => ({
     ...others,
     hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
@@ -282,10 +252,8 @@ const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
     hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
     ...(remains && { offlineData: remains }),
 });
-/** A hook's command may hold secrets. */
 const hideHook = (command) => (command === '' ? '' : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
 const withoutSecrets = (value) => hideSecretsIn(value, []);
-/** `path` holds the keys that lead to the value, which show what kind of text it is. */
 const hideSecretsIn = (value, path) => {
     if (typeof value === 'string')
         return hideSecretsInText(value, path);
@@ -307,10 +275,6 @@ const hideSecretsInText = (text, path) => {
     const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
     return isUnit ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(text);
 };
-/**
- * Hides possible secrets in a command line. After the program, a word that is neither a flag nor its value is
- * always hidden.
- */
 const hideSecretsInArguments = (words) => words.map((word, at) => {
     if (at === 0 || word.startsWith('-'))
         return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(word);
@@ -348,11 +312,8 @@ var canonical_json = __webpack_require__(77552);
 
 
 
-/** The most snapshots that a host can have to lose, by the limit of `snapshot-keep`. */
 const MAX_DELETIONS = 1000;
-/** Trying more for every subset of the members would hold up a refusal for seconds. */
 const USUAL_DELETIONS = 10;
-/** Returns the deletions that `digest` approves; undefined if it is not that of `facts`. */
 const deletionsInPlainDigest = (digest, plan, facts, observed) => {
     const planned = (0,deletions/* deletionsOf */.Ne)(plan);
     const upTo = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
@@ -370,10 +331,6 @@ const deletionsInPlainDigest = (digest, plan, facts, observed) => {
     }
     return undefined;
 };
-/**
- * Lists who may have had the stage `member-rows`, which a member also gets if its database is too busy to be
- * read. The two likely choices come first: the present one, and nobody.
- */
 const memberRowsChoices = (plan, { upgrade }) => [
     (0,stage/* membersIn */.Jp)(plan.stages, 'member-rows'),
     ...(plan.upgrade?.minor && upgrade?.rows
@@ -397,7 +354,6 @@ const withHousekeeping = (work, members, oldData) => {
 
 
 
-/** Returns what a plan may delete under the approval `digest`; undefined if that approves other work. */
 const approvedDeletions = (digest, { plan, target }, asked, observed) => {
     const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { asked, hosts: observed.hosts });
     const work = (0,steps_digest/* workHash */.uc)(facts, asked);
@@ -427,7 +383,6 @@ const approvedDeletions = (digest, { plan, target }, asked, observed) => {
 
 
 
-/** Explains why `expect-plan` does not approve a plan whose own digest is `digest`. */
 const refusedDigestFailure = (plan, digest, asked) => {
     const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(asked.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
     const isDone = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan).every(({ kind }) => kind === 'verify');
@@ -483,39 +438,39 @@ const describeCause = (inputs, isOtherRelease, asked) => {
 /* harmony export */ });
 /* unused harmony export healthBaselineWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
-/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13817);
-/* harmony import */ var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67645);
-/** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
+/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13817);
+/* harmony import */ var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67645);
 
 
 
 
 
-/** Warns of each marker file that can stop these stages. Only the run compares the health with that file. */
+
 const healthBaselineWarnings = (stages, hosts) => {
-    const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
+    const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
     if (firstGate < 0)
         return [];
-    const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
+    const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
     return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
-        ? `${member}: an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`
+        ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
         : []);
 };
 const withMarkerWarnings = (plan, asked, observed) => {
     if (plan.kind === 'blocked')
         return plan;
     const warnings = [
-        ...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(asked, observed),
-        ...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan), observed.hosts),
+        ...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .unfinishedTurnWarnings */ .g)(asked, observed),
+        ...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), observed.hosts),
     ];
     if (warnings.length === 0)
         return plan;
     const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
     return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
 };
-const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
+const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_3__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
 
 
 /***/ }),
@@ -535,7 +490,6 @@ const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_depend
 const adviceWithoutHook = (turn) => (0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .waitsForHook */ .ju)(turn)
     ? 'this run has no after-member, so run again with that hook, or with the command true as after-member if the member is back in service'
     : 'this run has no after-member, so it ends that turn without the hook';
-/** Warns of each member whose `after-member` an earlier run has left out, if the operation runs hooks. */
 const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .recordedTurns */ .d)(observed)
     .filter(({ needsHook }) => needsHook && (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .stageKindsOf */ .r$)(desired.operation).includes('finish-turns'))
     .map((turn) => `${(0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedTurn */ .CJ)(turn)}; ${(0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAfterHook */ .a)(desired) ? 'no other healthy member is changed until that hook succeeds' : adviceWithoutHook(turn)}`);
@@ -558,9 +512,7 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 
 
 
-/** Checks whether these stages try the login of a user that a certificate names, which must be signed. */
 const triesCertificates = ({ inputs }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword);
-/** Issues a certificate that serves only to try a user's login; undefined if the run cannot sign. */
 const trialPairFor = async (run, { name, usesPassword }) => {
     const { authority, issuer, desired } = run.inputs;
     if (issuer) {
@@ -577,10 +529,6 @@ const trialPairFor = async (run, { name, usesPassword }) => {
         run.keepSecret(pair.privateKeyPem());
     return pair;
 };
-/**
- * Returns the password of each declared user, and a certificate if these stages try the logins over TLS. They
- * are made before the first stage, because signing can fail. Throws Failure, with `state`.
- */
 const credentialsFor = async (run, stages, state) => {
     const { desired, secrets } = run.inputs;
     const needsPairs = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 &&
@@ -599,7 +547,7 @@ const credentialsFor = async (run, stages, state) => {
 
 /***/ }),
 
-/***/ 32384:
+/***/ 66394:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -612,8 +560,6 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: ./src/inputs/etcd.ts
-var etcd = __webpack_require__(16911);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
@@ -628,6 +574,8 @@ var upgrade = __webpack_require__(77449);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/steps/compare.ts
 var compare = __webpack_require__(41744);
+// EXTERNAL MODULE: ./src/plan/steps/deletions.ts
+var deletions = __webpack_require__(5516);
 // EXTERNAL MODULE: ./src/plan/steps/refused-digest.ts
 var refused_digest = __webpack_require__(57732);
 // EXTERNAL MODULE: ./src/plan/warnings/host-notices.ts
@@ -655,7 +603,6 @@ var kept_inputs = __webpack_require__(35171);
 // EXTERNAL MODULE: ./src/plan/warnings/dropped-flags.ts
 var dropped_flags = __webpack_require__(92369);
 ;// CONCATENATED MODULE: ./src/plan/warnings/origins.ts
-/** Finds the inputs whose values make a deploy change something, and says where each was set. */
 
 
 
@@ -667,7 +614,6 @@ var dropped_flags = __webpack_require__(92369);
 
 
 
-/** The value of each input that a cluster keeps when it is left out. */
 const VALUE_OF = {
     'bin-dir': ({ layout }) => layout.binDir,
     'ca-dir': ({ layout }) => layout.caDir,
@@ -685,9 +631,7 @@ const VALUE_OF = {
     'certificate-sans': ({ certificates }) => certificates.sans.toSorted(),
     'certificate-key': ({ certificates }) => certificates.key,
 };
-/** Another tool's member takes these through our drop-in, and keeps its places. */
 const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
-/** Returns the kept inputs that are set to something else than the cluster would keep without them. */
 const keptInputsThatDiffer = (asked, observed) => {
     const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
     const isTheirs = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(asked, host));
@@ -695,13 +639,11 @@ const keptInputsThatDiffer = (asked, observed) => {
         (!isTheirs || SET_BY_DROP_IN.includes(input)) &&
         JSON.stringify(VALUE_OF[input](asked)) !== JSON.stringify(VALUE_OF[input](kept)));
 };
-/** Checks whether a member runs without one of `etcd-args`, or with a flag that they no longer have. */
 const argsDiffer = (asked, observed) => asked.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(asked, observed, member).length > 0) ||
     observed.hosts.some((host) => {
         const running = (0,settings/* runningSettings */.t)(host);
         return running !== undefined && asked.etcd.args.some(({ name, value }) => running.value(name) !== value);
     });
-/** The inputs that shape a new cluster. */
 const SHAPING = ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', 'cluster-token', ...desired/* KEPT_INPUTS */.fe];
 const inputsThatDiffer = (asked, observed) => {
     const { cluster, hosts } = observed;
@@ -720,7 +662,6 @@ const inputsThatDiffer = (asked, observed) => {
         ...keptInputsThatDiffer(asked, observed),
     ];
 };
-/** Every input applies to a new cluster, so one note lists the sources, without line numbers. */
 const bootstrapOriginNotes = (origins) => {
     const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
     return (0,findings/* when */.z)(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`);
@@ -734,10 +675,6 @@ const originNotes = (plan, asked, observed, origins) => {
         return (0,findings/* when */.z)(input === 'etcd-args', `${input} is not set`);
     });
 };
-/**
- * Adds notes to the plan of a deploy that say where each value that changes something was set. Without
- * `origins` the run has only one place for its inputs, and the plan stays as it is.
- */
 const withOrigins = (plan, { asked, observed, origins }) => {
     if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || asked.operation !== 'deploy')
         return plan;
@@ -757,8 +694,44 @@ var lines = __webpack_require__(98774);
 var report_steps = __webpack_require__(70021);
 // EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
+// EXTERNAL MODULE: ./src/inputs/etcd.ts
+var etcd = __webpack_require__(16911);
+// EXTERNAL MODULE: ./src/plan/state/versions.ts
+var versions = __webpack_require__(80572);
+;// CONCATENATED MODULE: ./src/run/deploy/release-advice.ts
+
+
+
+
+
+const releaseAdvice = (asked, observed, { plan, target }) => {
+    const version = asked.release.version || target.release.version;
+    const warning = (0,etcd/* releaseWarning */.SN)(version);
+    if (warning !== undefined)
+        return asked.release.version === '' ? warning : undefined;
+    const isNew = installs(plan, version) && !(0,versions/* servedVersions */.RI)(observed).includes(version);
+    return isNew ? describeMissingFixes(version) : undefined;
+};
+const installs = (plan, version) => plan.kind !== 'blocked' &&
+    (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version));
+const describeMissingFixes = (version) => {
+    const fixes = (0,upgrade_rules/* missingFixes */.Wj)(version);
+    if (fixes.length === 0)
+        return undefined;
+    const fixed = fixes
+        .map((fix) => fix.in[(0,cluster_version/* minorOf */.Hs)(version)])
+        .reduce((newest, patch) => ((0,cluster_version/* isDowngrade */.qk)([patch], newest) ? patch : newest));
+    return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ fault }) => fault).join('; ')}. ` +
+        `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
+        `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
+};
+
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
-/** Plans the next step of a run, shows it, and checks it against what was approved. */
+
 
 
 
@@ -778,11 +751,6 @@ var expected_plan = __webpack_require__(12346);
 const planFrom = ({ inputs, startedAt }, observed) => 
 // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
 (0,make_plan/* planRun */.nY)(inputs.desired, observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
-/**
- * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
- * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
- * approval.
- */
 const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) => {
     const asked = run.inputs.desired;
     const { plan, target } = planned;
@@ -804,13 +772,13 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
         const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan });
         if (!approved)
             throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, asked);
-        return { ...decision, plan: approved, isPublished: true };
+        return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true };
     }
-    const step = (0,make_plan/* firstStep */.VB)(plan, target);
-    const comparison = (0,compare/* compareWithShown */.X)(step, done.remaining);
+    const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), done.remaining);
     if (comparison.kind === 'as-shown') {
-        printNextStep(run, step);
-        return { ...decision, remaining: comparison.remaining };
+        const limited = (0,deletions/* limitedToShown */.PR)(plan, comparison.match);
+        printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
+        return { plan: limited, target, remaining: comparison.remaining };
     }
     if (done.plan.openEnd === undefined)
         for (const difference of comparison.differences)
@@ -829,11 +797,6 @@ const printNextStep = ({ ci }, step) => {
     for (const warning of (0,report_steps/* mergeSentences */.r2)(step.warnings ?? []))
         ci.warning(warning);
 };
-/**
- * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
- * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
- * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
- */
 const publishPlan = (run, observed, planned) => {
     const { ci, inputs, progress, startedAt } = run;
     const [{ target }, { desired: asked, origins }] = [planned, inputs];
@@ -845,7 +808,7 @@ const publishPlan = (run, observed, planned) => {
     const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
     if (plan.kind === 'blocked' && origins?.['version'] && (0,upgrade/* staleVersionAdvice */.Gd)(asked.release.version, running))
         ci.info(`version comes from ${origins['version']}`);
-    const advice = asked.release.version === '' ? (0,etcd/* releaseWarning */.SN)(target.release.version) : undefined;
+    const advice = releaseAdvice(asked, observed, planned);
     if (advice !== undefined)
         ci.warning(advice);
     if (plan.kind === 'blocked') {
@@ -895,10 +858,6 @@ var steps_deletions = __webpack_require__(5516);
 var canonical_json = __webpack_require__(77552);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-origin.ts
 
-/**
- * `given` is the request before any omitted input is taken from the cluster, so that a change of the cluster
- * never looks like a change of the inputs. `release` is the version of etcd-deploy.
- */
 const digestOrigin = (given, release) => ({
     release: (0,canonical_json/* hashOf */.q)(release),
     version: (0,canonical_json/* hashOf */.q)(given.release.version),
@@ -906,7 +865,6 @@ const digestOrigin = (given, release) => ({
     otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(given)),
 });
 const hostLine = ({ name, address, peer, listen }) => ({ name, address, peer, listen });
-/** Selects the inputs that can change a plan. docs/plan-digest.md lists those that cannot. */
 const otherInputs = (given) => {
     const { release, etcd, certificates, snapshot, restore } = given;
     return {
@@ -941,10 +899,6 @@ var plan_users = __webpack_require__(28112);
 
 
 const digestOfRun = ({ inputs, given }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { asked: inputs.desired, hosts }, digestOrigin(given, package_0/* version */.rE));
-/**
- * Returns the plan without any deletions beyond those that `expect-plan` approves; undefined if it approves
- * other work. A run that only plans, or has no `expect-plan`, gets its whole plan.
- */
 const approvedPlan = (run, observed, planned) => {
     const { desired } = run.inputs;
     if (desired.mode === 'plan' || desired.expectPlan === '')
@@ -953,7 +907,6 @@ const approvedPlan = (run, observed, planned) => {
         approvedWithoutPasswords(run, observed);
     return deletions && (0,steps_deletions/* limitedTo */.sp)(planned.plan, deletions);
 };
-/** Tries the plan that a job without `user-passwords` makes, which sets any password. */
 const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
     const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
     if (blind === undefined)
@@ -973,18 +926,13 @@ const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  e: function() { return /* binding */ finalChecks; },
-  h: function() { return /* binding */ readWhilePlanning; }
+  e: function() { return /* binding */ finalChecks; }
 });
 
-// EXTERNAL MODULE: external "node:timers/promises"
-var promises_ = __webpack_require__(58500);
 // EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
 var etcdctl = __webpack_require__(50322);
 // EXTERNAL MODULE: ./src/observe/data.ts
 var data = __webpack_require__(61506);
-// EXTERNAL MODULE: ./src/observe/health/probe.ts
-var health_probe = __webpack_require__(34737);
 // EXTERNAL MODULE: ./src/observe/loopback.ts
 var loopback = __webpack_require__(34567);
 // EXTERNAL MODULE: ./src/plan/plan-kind.ts
@@ -1023,7 +971,6 @@ var poll = __webpack_require__(99136);
 
 const METRICS_MS = 3000;
 const POLL_INTERVAL_MS = 250;
-/** Reads each member's active peer connections from its metrics. Never rejects. */
 const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ name, memberId }) => {
     const site = sites.find(({ member }) => member === name);
     return {
@@ -1032,10 +979,6 @@ const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ n
         peers: site && (await (0,loopback/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
     };
 }));
-/**
- * After a change, throws Failure unless every member reaches all others within `health-timeout`. `first` is
- * an earlier result of `readPeerLinks`.
- */
 const requirePeerLinks = async (run, sites, first) => {
     const { timeoutMs } = run.inputs.desired.health;
     const endpoints = run.progress.verdict?.endpoints ?? [];
@@ -1069,6 +1012,8 @@ const requirePeerLinks = async (run, sites, first) => {
 var raft_members = __webpack_require__(17579);
 // EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/cluster/places.ts
@@ -1094,11 +1039,8 @@ var steps = __webpack_require__(70021);
 
 
 
+
 const verify_settings_METRICS_MS = 3000;
-/**
- * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
- * Undefined if not adopted, or if that file may not be the one that the member has read.
- */
 const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) => {
     // The hook may have edited the file.
     if ((0,operations/* isRestartOperation */.fp)(operation) && roll.beforeMember !== '')
@@ -1111,10 +1053,6 @@ const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) =>
         return adopted?.configChangedSince ? undefined : adopted;
     return { ...adopted, override: { config: { path: (0,places/* overridePaths */.zY)(adopted.layout).config, lines } } };
 };
-/**
- * Compares each member's settings with the sockets and the quota that it really has. Returns each member's
- * errors, what could not be checked and, except in a deploy, warnings. Never rejects.
- */
 const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
     const { member } = site;
     const [running, quotaBytes] = await Promise.all([
@@ -1129,12 +1067,8 @@ const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promi
     const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
     return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
-/**
- * Throws Failure if a member's setting is not in force. Logs the warnings, and adds to the verdict what could
- * not be checked.
- */
 const requireSettingsInForce = ({ ci, progress }, effects) => {
-    const sentences = (pick) => (0,steps/* mergeSentences */.r2)(effects.flatMap((one) => pick(one).map((text) => `${one.member}: ${text}`)));
+    const sentences = (pick) => (0,steps/* mergeSentences */.r2)(effects.flatMap((one) => pick(one).map((text) => (0,member_sentence/* ofMember */.mB)(one.member, text))));
     const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`));
     for (const note of notes)
         ci.info(note);
@@ -1170,12 +1104,6 @@ const requireSettingsInForce = ({ ci, progress }, effects) => {
 
 
 
-
-
-/**
- * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
- * the members' data, so that the final check can skip its own. Otherwise returns undefined.
- */
 const rollComparison = ({ progress, inputs }, { stages }) => {
     const last = progress.phases?.at(-1);
     return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
@@ -1184,35 +1112,14 @@ const rollComparison = ({ progress, inputs }, { stages }) => {
         ? { matching: inputs.desired.members.map(({ name }) => name) }
         : undefined;
 };
-/**
- * Starts the reads of the final health check, so that the hosts answer while the runner plans, and returns
- * their probe. Undefined unless this is a deploy and every member serves the requested release.
- */
-const readWhilePlanning = async (run, sites, { cluster, hosts }, recentReads) => {
-    const { operation, members, release } = run.inputs.desired;
-    const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? [];
-    const isComplete = [serving, hosts, cluster?.members].every((list) => list?.length === members.length);
-    if (operation !== 'deploy' || !isComplete)
-        return undefined;
-    const probe = (0,health_probe/* withReadsAhead */.Xi)((0,client_collector/* probeFromHosts */.G)(run, sites), recentReads);
-    // Planning blocks the event loop, so the commands must be sent first.
-    await (0,promises_.setImmediate)();
-    return probe;
-};
 const changesTlsFiles = ({ stages }) => (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
-/**
- * Returns the two functions that end a change. `verify`, a stage of the plan, checks the health and, after a
- * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
- * records certificate expiry and commit latency.
- */
-const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads }) => {
+const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
     const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
     const sites = all.filter(isMember);
     // These are slow and independent of the verdict, so they are read while the data is compared.
     let replies;
     let certificates;
     let effects;
-    /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
     const verify = async () => {
         // Each member's metrics are asked for its peers and, before 3.6, for its quota.
         const connected = (0,plan_kind/* touchesMembers */.Zt)(plan) ? sites.map((site) => (0,loopback/* connectedAhead */.hw)(site, 2)) : sites;
@@ -1229,24 +1136,22 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
             // `close` gets the error. If the verdict fails, nothing awaits this promise.
             certificates.catch(() => undefined);
         };
+        const early = plan.stages.length === 0 ? await readAhead?.take() : undefined;
         const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
             ...(plan.stages.length === 0
-                ? { first: earlyProbe, compared: (0,data/* observedComparison */.KQ)(observed) }
+                ? { first: early?.probe, compared: (0,data/* observedComparison */.KQ)(observed) }
                 : { compared: rollComparison(run, plan) }),
             details: async ({ verdict }) => {
                 startOtherReads(verdict);
                 return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
             },
         });
-        const earlyReads = plan.stages.length === 0 ? timeReads?.() : undefined;
-        if (earlyReads)
-            await (0,read_latency/* giveHeadStart */.YC)(earlyReads);
         const openTimer = () => (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites);
         await (0,check/* gateOnHealth */.zf)(run, {
             ...collector,
-            earlyReads,
+            earlyReads: early?.latencies,
             // After early reads, a second set of connections is needed only if the first probe fails.
-            timeReads: earlyReads ? (...args) => openTimer()(...args) : openTimer(),
+            timeReads: early?.latencies ? (...args) => openTimer()(...args) : openTimer(),
         });
         // If no member was started or got a new certificate, the plan has already warned about missing links.
         if ((0,plan_kind/* touchesMembers */.Zt)(plan))
@@ -1285,10 +1190,10 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
 /* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 /* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67443);
-/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38470);
+/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14634);
 /* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33680);
 /* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
-/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(2375);
+/* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(62853);
 
 
 
@@ -1302,10 +1207,6 @@ const finalChecks = (run, { plan, observed, sites: all, earlyProbe, timeReads })
 
 
 
-/**
- * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that
- * observes the cluster again on each call. Throws Failure.
- */
 const withCluster = (asked, work) => {
     const { operation, mode } = asked.inputs.desired;
     // Only the service and its files show whether a member would start again.
@@ -1316,7 +1217,7 @@ const withCluster = (asked, work) => {
         const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(asked, sessions);
         const observeCluster = () => asked.part(TITLE, async () => {
             const { desired, ...found } = await find();
-            const { sites, recentReads, timeReads } = found;
+            const { sites, readAhead } = found;
             const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
             logHosts(asked, observed);
             logCluster(asked, observed);
@@ -1325,8 +1226,7 @@ const withCluster = (asked, work) => {
                 sites,
                 cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
                 observed,
-                recentReads,
-                timeReads,
+                readAhead,
             };
         });
         const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
@@ -1335,15 +1235,9 @@ const withCluster = (asked, work) => {
 };
 const TITLE = 'Inspect the hosts';
 const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locksOf */ .aZ)({ desired: run.inputs.desired, sites });
-/** The names are joined so that two sets of locks can be compared. */
 const lockNames = (lockable) => requiredLocks(lockable)
     .map(({ serviceName }) => serviceName)
     .join();
-/**
- * Runs `work` under the service's locks, and explains its failure. An observation checks the guessed service
- * name. That observation runs without locks if the locks are refused and only a port identifies the cluster.
- * The function retries after one wrong guess, then throws Failure.
- */
 const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
     const state = { wasLocked: false };
     const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
@@ -1374,7 +1268,6 @@ const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
         ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryWithOtherInputs */ .OC)('set service-name'),
     });
 };
-/** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
 const observeHosts = (run, sites) => run.part(TITLE, async () => {
     const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_3__/* .observe */ .lB)(run.inputs.desired, sites);
     // Found members were described when they were found.
@@ -1383,9 +1276,7 @@ const observeHosts = (run, sites) => run.part(TITLE, async () => {
     logCluster(run, observed);
     return observed;
 });
-/** A smaller difference between the clocks of a host and the runner is not worth a line. */
 const NOTABLE_SKEW_MS = 1000;
-/** Logs a line for each host. It is debug output if the member runs with its data, and the clock is right. */
 const logHosts = ({ ci }, { hosts }) => {
     for (const host of hosts) {
         const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
@@ -1399,19 +1290,15 @@ const logHosts = ({ ci }, { hosts }) => {
             ci.info(line);
     }
 };
-/**
- * Logs whether a cluster answers, and which members do not. Keeps the first statuses of the run for the
- * report, as the state before any change.
- */
 const logCluster = ({ ci, progress }, observed) => {
     progress.before ??= observed.cluster?.statuses;
     for (const line of clusterLines(observed))
         ci.info(line);
 };
-/** Returns a line for each member that told nothing, and one for the cluster. A refusal is an answer. */
 const clusterLines = ({ cluster, silent = [], }) => {
     const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
-    const without = refusing.length > 0 ? 'the cluster denies access to this action' : 'no cluster answers';
+    const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found';
+    const without = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
     return [
         ...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
         cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : without,
@@ -1440,4 +1327,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');

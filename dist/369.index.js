@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 677;
-exports.ids = [677];
+exports.id = 369;
+exports.ids = [369];
 exports.modules = {
 
 /***/ 1907:
@@ -10,7 +10,6 @@ exports.modules = {
 /* harmony export */   $: function() { return /* binding */ isRestoredFrom; },
 /* harmony export */   O: function() { return /* binding */ firstDestroyedMember; }
 /* harmony export */ });
-/** Checks whether a restore has made the cluster `clusterId` in place of the cluster `oldClusterId`. */
 const isRestoredFrom = (hosts, clusterId, oldClusterId) => hosts.some(({ restored }) => restored?.clusterId === clusterId && restored.oldClusterId === oldClusterId);
 const firstDestroyedMember = (hosts) => hosts.find(({ destroyed }) => destroyed)?.destroyed;
 
@@ -25,10 +24,6 @@ const firstDestroyedMember = (hosts) => hosts.find(({ destroyed }) => destroyed)
 /* harmony export */ });
 /* harmony import */ var _places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 
-/**
- * Returns the paths of the temporary drop-in and settings file with which a new member joins a cluster under
- * another tool's unit. The drop-in sorts after all others.
- */
 const firstStartPaths = (layout, unitDir) => ({
     dropIn: `${(0,_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.conf`,
     settings: `${(0,_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.settings`,
@@ -43,8 +38,6 @@ const firstStartPaths = (layout, unitDir) => ({
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   o: function() { return /* binding */ MOST_V2_NAMES; }
 /* harmony export */ });
-/** Keys of etcd's v2 API. They live in a store beside the database, so no snapshot has them. */
-/** How many names at the top of the store are kept. */
 const MOST_V2_NAMES = 10;
 
 
@@ -61,38 +54,20 @@ const MOST_V2_NAMES = 10;
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98898);
 /* harmony import */ var _database_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56555);
 /* harmony import */ var _wal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(47348);
-/**
- * Keeps `--force-new-cluster` from dropping log entries that a member has applied.
- *
- * etcd syncs the index up to which its log is committed only together with the next entry. So after a crash
- * the database can be ahead of that mark. The flag drops all entries past the mark, while their effects stay
- * in the database. Members that join replay the log, and then hold other data (etcd issues 14009 and 20009).
- * Newer releases raise the mark themselves. For the others it is appended to the log, as etcd would have.
- */
 
 
 
-/**
- * Checks whether a release (X.Y.Z) drops applied entries with `--force-new-cluster`. etcd pull requests 20339
- * and 20071 fix that bug.
- */
 const dropsAppliedEntries = (release) => {
     const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .parseVersion */ .ot)(release);
     if (version === undefined)
         return false;
     return release === '3.6.0' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_2__/* .compareVersions */ .Zy)(version, { major: 3, minor: 5, patch: 22 }) < 0;
 };
-/** Returns the index of the last log entry that a database has applied; 0 if it cannot be read. */
 const appliedIndex = (pages) => {
     const value = (0,_database_js__WEBPACK_IMPORTED_MODULE_0__/* .readDatabase */ .SY)(pages)('meta')?.get('consistent_index');
     return value?.length === 8 ? value.readBigUInt64BE() : 0n;
 };
-/** The record type of raft's term, vote and commit index (etcd server/storage/wal/walpb). */
 const STATE = 3n;
-/**
- * Returns the record that marks the log as committed up to `applied`, with its offset in `end`, the tail of
- * the WAL. Undefined if the log has that mark or lacks that entry, or if its tail cannot be read.
- */
 const missingCommitMark = (end, applied) => {
     const records = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .recordsInWalTail */ ._6)(end);
     const newest = records.findLast(({ kind }) => kind === STATE)?.data;
@@ -111,7 +86,6 @@ const missingCommitMark = (end, applied) => {
     const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, filled === 0 ? 0 : 0x80 | filled]);
     return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(filled)]) };
 };
-/** Continues a CRC-32C, the checksum of the WAL, over more data. */
 const crc32c = (before, data) => {
     let sum = ~before;
     for (const octet of data) {
@@ -140,18 +114,12 @@ const crc32c = (before, data) => {
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98898);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 /* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
-/** Decides whether a member serves etcd's v2 API, and finds the keys of that API in a raft snapshot. */
 
 
 
 
 const ENABLE_V2 = 'enable-v2';
-/** Checks whether a release has a store for v2 keys. An unknown release may have one. */
 const hasV2Store = (version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .compareMinors */ .I2)(version, '3.6.0') < 0;
-/**
- * Checks whether a release serves the v2 API with this value of `--enable-v2`. The default is true only
- * before 3.4 (embed/config.go, DefaultEnableV2).
- */
 const servesV2 = (version, value) => value === undefined
     ? version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .compareMinors */ .I2)(version, '3.4.0') < 0
     : hasV2Store(version) && (0,_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .canonicalValue */ .ij)({ name: ENABLE_V2, value }) === 'true';
@@ -162,7 +130,6 @@ const servesV2 = (version, value) => value === undefined
  */
 const NODE = '{"Path":"';
 const KEY_END = '"Children":null';
-/** Counts the v2 keys in a raft snapshot file, which may be cut off, and lists the first top-level names. */
 const tallyStoredV2Keys = (file) => {
     const nodes = file
         .toString()
@@ -177,12 +144,7 @@ const tallyStoredV2Keys = (file) => {
         moreNames: Math.max(names.length - _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MOST_V2_NAMES */ .o, 0),
     };
 };
-/**
- * Checks a raft snapshot for anything on which etcd 3.6 does not start: keys, directories, users and roles
- * (server/etcdserver/api/membership/storev2.go, IsMetaStoreOnly).
- */
 const hasV2Content = (file) => ['/1/', '/2/users/', '/2/roles/'].some((path) => file.includes(`${NODE}${path}`));
-/** Returns "3 keys of the v2 API (/coreos.com, /service)". */
 const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(keys, 'key')} of the v2 API (${names.join(', ')}${moreNames > 0 ? ` and ${moreNames} more` : ''})`;
 
 
@@ -208,64 +170,34 @@ const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_I
 
 
 
-/** Checks whether a value needs no quoting in a unit, an environment file or a shell command inside them. */
 const isPlainValue = (value) => /^[\w@:/.,=+[\]-]*$/.test(value);
-/** Matches a value, with its opening quote as a group. A quote after an empty value closes an outer word. */
 const VALUE = String.raw `(?:(\\?["'])(?=\S)[^"']*?\2|[^\s"'\\]*(?:(?<=,)\\\n(?!-)[^\s"'\\]+)*)`;
-/**
- * Returns a pattern that finds a flag with its value in the text of a unit or an environment file. Group 1 is
- * the flag up to its value, and group 2 the value's opening quote.
- */
 const flagPattern = (name) => new RegExp(String.raw `(?<=[\s"'=])(--?${name}(?:=|[ \t\\][\s\\]*(?<!\\)))${VALUE}`, 'g');
-/**
- * Returns a pattern that finds the assignment of a flag's `ETCD_*` variable, with the same groups as
- * `flagPattern`. An environment file may have blanks around `=`. In a unit, a blank after `=` means an empty
- * value.
- */
 const variablePattern = (name) => {
     const variable = (0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name);
     const equals = String.raw `[ \t]+=[ \t]*|=(?:(?<=^${variable}=)[ \t]+)?`;
     return new RegExp(String.raw `(?<=^|[\s"'=])(${variable}(?:${equals}))${VALUE}`, 'gm');
 };
-/**
- * Replaces the values of flags and of their variables in a unit or an environment file. It adds no setting.
- * Every new value must pass `isPlainValue`.
- */
 const replaceFlagValues = (text, flags) => flags.reduce((changed, { name, value }) => {
     const replace = (_, lead, quote = '') => `${lead}${quote}${value}${quote}`;
     return changed.replace(flagPattern(name), replace).replace(variablePattern(name), replace);
 }, text);
-/**
- * Returns an environment file in which etcdctl's certificate and key are these, if it names any. Some tools
- * name a client's pair there that only one host has.
- */
 const withEtcdctlPair = (text, pair) => text.replace(/^(ETCDCTL_(CERT|KEY)(?:_FILE)?=["']?)\/[^\s"']*/gm, (_, lead, part) => lead + pair[part]);
 const variableAssignmentLines = (flags, prefix = '') => flags.map(({ name, value }) => `${prefix}${(0,_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .variableForFlag */ .oC)(name)}=${value}\n`).join('');
-/**
- * Returns a unit with a further [Service] section that sets these flags as `ETCD_*` variables. Values are not
- * quoted.
- */
 const withVariables = (unitText, flags) => flags.length === 0
     ? unitText
     : `${unitText.trimEnd()}\n\n[Service]\n${variableAssignmentLines(flags, 'Environment=')}`;
-/** Returns the values of a key in [Service] that are in effect. An empty one resets those before it. */
 const valuesInEffect = (unitText, name) => {
     const values = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).flatMap(({ section, key, value }) => section === 'Service' && key === name ? [value] : []);
     return values.slice(values.lastIndexOf('') + 1);
 };
 const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/;
-/** Checks whether a setting of [Unit] keeps a member from starting until it has data. */
 const requiresData = (layout, key, value) => PATH_CHECK.test(key) &&
     [`${layout.dataDir}/member`, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)].some((folder) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, folder));
-/**
- * Returns a unit without its checks for the member's data. A new member does not need them later either: its
- * settings say that the cluster exists, so it never bootstraps one.
- */
 const withoutDataChecks = (unitText, layout) => unitText
     .split('\n')
     .filter((line) => !requiresData(layout, line.split('=')[0].trim(), line.slice(line.indexOf('=') + 1).trim()))
     .join('\n');
-/** Returns the lines of a drop-in that lift these checks. An empty value resets all checks of its kind. */
 const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].flatMap((kind) => {
     const all = (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind));
     const kept = all.filter(({ key, value }) => !requiresData(layout, key, value));
@@ -274,11 +206,6 @@ const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].fla
     return ['[Unit]', `${kind}PathExists=`, ...kept.map(({ key, value }) => `${key}=${value}`)];
 });
 const MARK = '# Written by etcd-deploy, which removes this file once the member has joined.';
-/**
- * Returns the temporary drop-in and settings file that start a joining member with `flags` in place of the
- * values in its own files. `unitText` includes all drop-ins. Returns undefined if its config file cannot be
- * edited, or has a path that needs quoting.
- */
 const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) => {
     const lifted = layout ? linesLiftingDataChecks(unitText, layout) : [];
     const dropIn = (...lines) => [MARK, ...lifted, '[Service]', ...lines, ''].join('\n');
@@ -322,10 +249,6 @@ const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) =>
 
 
 
-/**
- * Returns mode, owner, group and any requested content for those of the paths that exist on a host. Changes
- * nothing. Throws Failure.
- */
 const describePaths = async (session, questions) => {
     const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
         label: 'inspect the files of a member',
@@ -341,11 +264,6 @@ const describePaths = async (session, questions) => {
         return mode === 'missing' ? [] : { path, mode, owner, group, isUnsafe, content: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(content) };
     });
 };
-/**
- * Creates the entries in order, each whole or not at all. An existing file is replaced, and kept as
- * PATH.replaced. Existing binaries and directories are kept, but `data` gets the owner and mode. Throws
- * Failure.
- */
 const putEntries = async (session, entries) => {
     for (const entry of entries) {
         const { kind, path, mode, owner, group } = entry;
@@ -362,10 +280,6 @@ const putEntries = async (session, entries) => {
         });
     }
 };
-/**
- * Removes the drop-in and the settings file with which a member joined the cluster, if any, and reloads
- * systemd. The member keeps running. Throws Failure.
- */
 const removeJoinDropIn = async (session, { dropIn, settings }) => {
     await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
         label: `remove ${dropIn}`,
@@ -374,7 +288,6 @@ const removeJoinDropIn = async (session, { dropIn, settings }) => {
         timeoutMs: 60_000,
     });
 };
-/** Makes systemd read new units and drop-ins. Restarts nothing. Throws Failure. */
 const reloadUnits = async (session) => {
     await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
         label: 'reload systemd',
@@ -395,12 +308,12 @@ const reloadUnits = async (session) => {
 /* harmony export */   M: function() { return /* binding */ readFacts; }
 /* harmony export */ });
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
-/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
-/* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30277);
-/* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34368);
-/* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90217);
+/* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
+/* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
+/* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
+/* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34368);
+/* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90217);
+/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(4978);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(57568);
 
 
@@ -412,19 +325,18 @@ const reloadUnits = async (session) => {
 
 const TEMP_DIR = '/tmp';
 const TIMEOUT_MS = 30_000;
-/** Limit of the output, which is a few files of at most 256 KiB in base64, and short lines. */
 const MAX_BYTES = 4 * 1024 * 1024;
-/**
- * Reads all facts of a host and runs the etcdctl `commands`, in one round trip with about 50 ms of work on
- * the host. Changes nothing. Throws Failure, also if the member has no data and the search for other etcds
- * timed out.
- */
+const REQUIRED_ROWS = {
+    'show\tLoadState=': 'the state of the service',
+    'storage\t': 'the free disk space',
+    'end\t': 'its last line',
+};
 const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.now }) => {
     // Root does not read an adopted cluster's TLS files, which are often in a directory of etcd's user.
     const layout = site.layout.adopted ? { ...site.layout, caDir: site.layout.binDir } : site.layout;
     const sentMs = now();
     // Never log this output: it contains whole units, in which users may keep secrets.
-    const { code, stdout, stderr } = await site.run({
+    const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(site, {
         label: 'read host facts',
         script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh.facts,
         args: [
@@ -439,22 +351,19 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
             _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
             TEMP_DIR,
             snapshotDir ?? '',
-            ...(0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchArguments */ .hY)(site, commands),
+            ...(0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchArguments */ .hY)(site, commands),
         ],
-        stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_2__/* .passwordLine */ .A6)(site),
+        stdin: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .passwordLine */ .A6)(site),
         timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, TIMEOUT_MS),
         mostBytes: MAX_BYTES,
+        what: 'cannot gather facts from the host',
+        failures: ({ code }) => ({
+            [code]: { next: 'the host needs a POSIX sh and coreutils; log in and try them by hand' },
+        }),
+        requiredRows: REQUIRED_ROWS,
     });
     const trip = { sentMs, gotMs: now() };
-    if (code !== 0) {
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-            what: 'cannot gather facts from the host',
-            where: `${site.member} (${site.target})`,
-            why: stderr.trim() || `exit status ${code}`,
-            next: 'the host needs a POSIX sh and coreutils; log in and try them by hand',
-        });
-    }
-    const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .parseFacts */ .hx)({
+    const host = (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseFacts */ .hx)({
         member: site.member,
         layout,
         tempDir: TEMP_DIR,
@@ -464,13 +373,13 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
     });
     // A host without data would pass for a blank one, and get a member beside an etcd that was not seen.
     if (host.unsearched && !host.hasMemberData)
-        throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .unsearchedFailure */ .Rf)(site, host.unsearched);
+        throw (0,_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .unsearchedFailure */ .Rf)(site, host.unsearched);
     return {
         host,
-        results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .batchRows */ .e1)(stdout)),
-        recordedChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRecordedChanges */ .rE)(stdout),
-        logHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_5__/* .extractWalHead */ .KI)(stdout),
-        raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_6__/* .extractRaftSnapshot */ .tc)(stdout),
+        results: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, commands, (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout)),
+        recordedChanges: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractRecordedChanges */ .rE)(stdout),
+        logHead: (0,_parse_facts_js__WEBPACK_IMPORTED_MODULE_4__/* .extractWalHead */ .KI)(stdout),
+        raftSnapshot: (0,_raft_members_js__WEBPACK_IMPORTED_MODULE_5__/* .extractRaftSnapshot */ .tc)(stdout),
     };
 };
 
@@ -489,16 +398,10 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 /* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80945);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
-/** Completes the facts of members that were found, with those that the facts script must not read as root. */
 
 
 
-/**
- * Checks whether a member's whole layout is known: it is this action's own, or a search of the host has
- * worked it out. Only then may root read the member's data.
- */
 const hasLayout = ({ discovery }) => discovery === undefined || discovery.layout !== undefined;
-/** Replaces what the times of an adopted member's files suggest with what their checksums show, if known. */
 const withRecordedChanges = (host, record) => {
     const { configChangedSince, ...adopted } = host.adopted;
     const { ca, peerCa } = adopted.layout.adopted?.files ?? {};
@@ -509,10 +412,6 @@ const withRecordedChanges = (host, record) => {
         caChangedSince: (0,_cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
     };
 };
-/**
- * Puts the unit, settings, quota, binaries and TLS files of an adopted member into its host's facts. Drops
- * `unitHolds`, and removes that unit from `dormantEtcd`.
- */
 const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
     const { layout } = facts.adopted;
     const quotaBytes = layout.adopted?.quotaBytes;
@@ -526,11 +425,6 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
         dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
     };
 };
-/**
- * Adds what a search has shown of a member whose layout is unknown: who runs it, unless a service does. With
- * a toolkit, also sets `hasMemberData`, tools, certificates and quota, and asks the host for its free space,
- * which may throw Failure.
- */
 const withDiscoveredFacts = async (site, seen) => {
     const { discovery } = site;
     const host = discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen;
@@ -629,24 +523,13 @@ var observe_links = __webpack_require__(43405);
 
 
 
-/** A short limit: a live member answers in milliseconds, and a dead one must not hold up the others. */
 const COMMAND_TIMEOUT_MS = 3000;
-/** etcdctl also reports a timeout for a closed port or a rejected certificate, and then adds that cause. */
 const isUnexplainedTimeout = (reason) => reason.includes('deadline exceeded') && !/x509|tls:|refused|unreachable|no route/.test(reason);
-/**
- * Returns the etcdctl commands that an observation runs for each running member: member list and status. A
- * member without a quorum answers only the status request.
- */
 const memberCommands = ({ clientUrl }) => {
     const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS };
     return [(0,etcdctl/* memberList */.JD)(access), ask/* STATUS */.XQ.command(access)];
 };
-/**
- * An observation that has taken longer has waited for something, so the cluster may have changed in the
- * meantime.
- */
 const RECENT_MS = 2000;
-/** Keeps the good results of `memberCommands` for a moment, so that a health check need not ask again. */
 const keepRecentReads = (hosts, now = () => performance.now()) => {
     const keyOf = (argv) => argv.filter((word) => !word.includes('-timeout=')).join(' ');
     const kept = new Map(hosts.flatMap(({ member, results }) => memberCommands(member).map(({ argv }, index) => [keyOf(argv), results[index]])));
@@ -656,10 +539,6 @@ const keepRecentReads = (hosts, now = () => performance.now()) => {
         return result?.code === 0 && now() < until ? result : undefined;
     };
 };
-/**
- * Returns the results of `memberCommands`, asked again while the member has no leader and an election may
- * still bring one. The first try has outlasted an election already, unless its timeout is a long one.
- */
 const resultsAfterElection = async (seen) => {
     const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(seen.host) - COMMAND_TIMEOUT_MS;
     if (timeoutMs <= 0 || !isWithoutLeader(seen.results))
@@ -670,10 +549,6 @@ const resultsAfterElection = async (seen) => {
     return isWithoutLeader(last) ? last : ask();
 };
 const isWithoutLeader = ([list, status]) => status?.code === 0 && list?.code !== 0 && /deadline exceeded|no leader|leader changed/.test(list.stderr);
-/**
- * Combines the members' answers into one view of the cluster, and lists who is `silent` and who is `serving`.
- * The cluster ID that most report wins; members of other clusters go into `elsewhere`.
- */
 const observeCluster = (hosts) => {
     const replies = hosts.flatMap((seen) => {
         const [list, status] = seen.results;
@@ -712,10 +587,6 @@ const observeCluster = (hosts) => {
     };
     return { cluster, silent, serving: withStatus.filter(({ answer }) => answer.ok) };
 };
-/**
- * Returns the IDs of the members in the member list that are on none of `hosts`, but answer a status request
- * from the host of a serving member.
- */
 const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
     const responds = async ({ clientUrls: [clientUrl = ''] }) => {
         const command = ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS });
@@ -727,12 +598,6 @@ const observeMembersOutsideHosts = async (hosts, { cluster, serving }) => {
     const found = await Promise.all(others.map(async (row) => ((await responds(row)) ? [row.id] : [])));
     return found.flat();
 };
-/**
- * Compares the members' data. `granted` names the members whose own certificate etcd accepted for a hash
- * request. Each member must have applied its log (see divergenceIn). A returned member list verifies that:
- * the list is linearizable since 3.5, and older releases serve no client before they have applied their log
- * (server/embed/serve.go).
- */
 const observeData = async (members) => {
     const hostsByName = new Map(members.map(({ seen }) => [seen.member.name, seen]));
     const granted = new Set();
@@ -772,11 +637,6 @@ const routeFromOwnHost = ({ member, site }) => ({
     run: (0,host_etcdctl/* etcdctlOn */.z$)(site),
     access: { endpoint: member.clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS },
 });
-/**
- * Finds the active members on which the action lacks the role root in etcd's authentication. Tests one member
- * for each user name, unless a member with that name is in `granted`, and so known to have the role. A
- * member that does not answer is not reported.
- */
 const observeAccess = async (hosts, granted = []) => {
     const byName = new Map();
     for (const seen of hosts.filter(({ host }) => host.service.activeState === 'active')) {
@@ -804,13 +664,8 @@ var scripts = __webpack_require__(57568);
 ;// CONCATENATED MODULE: ./src/host/resolve-names.ts
 
 
-/**
- * The exit statuses of getent(1) and timeout(1). Any other status, such as that for a missing getent, is
- * inconclusive.
- */
 const NOT_FOUND = 2;
 const TIMED_OUT = 124;
-/** Returns the names that a host cannot resolve. Throws Failure if the host cannot be reached. */
 const unresolvedNamesOn = async (session, names) => {
     if (names.length === 0)
         return [];
@@ -830,7 +685,6 @@ const unresolvedNamesOn = async (session, names) => {
 };
 
 ;// CONCATENATED MODULE: ./src/observe/names.ts
-/** Checks that the hosts can resolve the names that new and moving members will advertise. */
 
 
 
@@ -847,10 +701,6 @@ const isNewOrMoving = ({ member, host }, cluster) => {
     const advertised = host.adopted ? undefined : (0,settings_settings/* serviceSettings */.xw)(host)?.urls('advertise-client-urls');
     return advertised?.every((url) => (0,cluster_member/* urlHostname */.ry)(url) !== (0,cluster_member/* urlHostname */.ry)(member.clientUrl)) ?? false;
 };
-/**
- * Returns the failed lookups. Every host that stays needs a member's peer name, but only the member's own
- * host needs its client name. No host is asked about IP addresses, or about members that stay where they are.
- */
 const observeUnresolvedNames = async (desired, hosts, cluster) => {
     if ((0,operations/* operationNeeds */.pn)(desired)?.configuresMembers === false)
         return [];
@@ -870,17 +720,11 @@ var external_node_net_ = __webpack_require__(77030);
 // EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
 ;// CONCATENATED MODULE: ./src/observe/networks.ts
-/** Inspects the hosts' routes in a cluster whose members are in several networks. */
 
 
 
 
 
-/**
- * Returns each host's routes to where the members are and are asked to be, if a member has `listen=` or
- * `peer=`, or `hosts` has both IPv4 and IPv6. Otherwise, or if the operation configures no member, it asks
- * nothing and returns undefined.
- */
 const observeNetworks = async (desired, hosts, cluster) => {
     const configures = (0,operations/* operationNeeds */.pn)(desired)?.configuresMembers !== false;
     const addresses = hosts.map(({ member }) => member.address);
@@ -894,7 +738,6 @@ const observeNetworks = async (desired, hosts, cluster) => {
     const peers = [...new Set(urls.map((peerUrl) => (0,cluster_addresses/* peerAddressOf */.uN)({ peerUrl })))].filter(cluster_member/* isIpAddress */.oX).sort();
     return Promise.all(hosts.map(({ site }) => (0,network/* askForRoutes */.hR)(site, peers)));
 };
-/** Checks whether a member with `listen=` or `peer=` is to move to a peer URL that nobody has tried yet. */
 const movesToUntriedAddress = (hosts, cluster) => cluster !== undefined &&
     hosts.some(({ member }) => (0,cluster_addresses/* hasAddressWords */.QK)(member) && !cluster.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)));
 
@@ -916,13 +759,7 @@ var as_member = __webpack_require__(2831);
 
 
 
-/** etcd sends the whole store in one answer. */
 const LIST_SECONDS = 20;
-/**
- * Returns the number of a member's v2 keys and the first top-level names, or why they could not be read. The
- * read needs no quorum and adds nothing to the raft log, where a v2 request would keep etcd 3.6 from
- * starting. Throws only if the session is lost.
- */
 const listV2Keys = async (site, endpoint) => {
     const { ca, certificate, key } = (0,as_member/* clientFiles */.LL)(site);
     const tls = [`--ca-file=${ca}`, `--cert-file=${certificate}`, `--key-file=${key}`];
@@ -959,14 +796,8 @@ const listV2Keys = async (site, endpoint) => {
 
 
 
-/** The operations that take a snapshot, replace the data, or change settings. */
 const CONCERNED = ['backup', 'restore', 'deploy'];
-/** What etcdctl says if a member has no v2 API, and so answers with a plain "404 page not found". */
 const NOT_SERVED = 'response is invalid json';
-/**
- * Returns whether a member's settings enable the v2 API, and whether they keep v2 keys in the v3 database.
- * `isOpen` means that both are uncertain, because the member's config file was not read.
- */
 const v2SettingsOf = ({ host, site }, version) => {
     const settings = (0,settings_settings/* serviceSettings */.xw)(host.adopted?.config ? host : { ...host, config: site.discovery?.config });
     return {
@@ -975,11 +806,6 @@ const v2SettingsOf = ({ host, site }, version) => {
         usesDatabase: Boolean(settings?.value('experimental-enable-v2v3')),
     };
 };
-/**
- * Returns which members enable the v2 API, and the cluster's v2 keys as listed by that API or found in a raft
- * snapshot. Returns undefined if no member enables it and no raft snapshot has such keys, and for operations
- * other than backup, restore and deploy. Changes nothing.
- */
 const observeV2Keys = async (desired, hosts, cluster) => {
     if (!CONCERNED.includes(desired.operation))
         return undefined;
@@ -1037,10 +863,6 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 
-/**
- * Reads the facts that only minor upgrades need: from 3.4, whether authentication is on; past 3.5, v2 data
- * and the member list in each database. Undefined if no such fact is needed or found. Changes nothing.
- */
 const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
     // Without `version`, half a downgrade is undone: the members that it has not reached show the target.
     const noted = hosts.filter(({ host }) => host.downgradeNote).map((seen) => memberVersion(seen, cluster));
@@ -1076,18 +898,12 @@ const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 const memberVersion = ({ member, host }, cluster) => cluster?.statuses?.find((status) => status.member === member.name)?.version ??
     host.binaries.etcd?.version ??
     '';
-/** Returns undefined if the member cannot be queried. */
 const isAuthenticationOn = async ({ member, site, host }) => {
     if (host.service.activeState !== 'active')
         return undefined;
     // The plan mentions it if this stays unknown.
     return (0,host_etcdctl/* runEtcdctl */.Rk)(site, (0,etcdctl/* statusAsStranger */.PN)({ endpoint: member.clientUrl })).then(api_replies/* parseAuthenticationStatus */.s_, () => undefined);
 };
-/**
- * Returns evidence that a member has v2 data: keys that the v2 API has listed, unless the v3 database holds
- * them, or keys in the raft snapshot of a 3.4 member (3.4 has no tool for this check). Undefined does not
- * rule out such data, because the WAL may have some.
- */
 const v2DataEvidence = ({ member: { name }, raftSnapshot }, isOn34, { listed, areInDatabase } = {}) => {
     if (listed?.names.length && !areInDatabase)
         return { member: name, kind: 'found', reason: `the v2store has ${(0,v2_keys/* describeV2Keys */.MD)(listed)}` };
@@ -1096,7 +912,6 @@ const v2DataEvidence = ({ member: { name }, raftSnapshot }, isOn34, { listed, ar
         ? { member: name, kind: 'found', reason }
         : undefined;
 };
-/** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
 const runV2Check = async ({ member, site }) => {
     const command = (0,data/* checkV2Store */.i6)({ dataDir: site.layout.dataDir, walDir: (0,places/* walFolder */.F9)(site.layout) });
     try {
@@ -1106,11 +921,6 @@ const runV2Check = async ({ member, site }) => {
         return { member: member.name, kind: 'unknown', reason: (0,failure/* withoutStop */.f6)((0,failure/* errorSentence */.O8)(error)) };
     }
 };
-/**
- * Repeats a failed query for member list and status at the client URL that the member was started with, if
- * the inputs name another. Returns the member with that URL and the new results, or `{}` if there is nothing
- * to retry. This finds a cluster whose members all change address.
- */
 const retryAtCurrentAddress = async (member, site, { host, results }) => {
     if (results.length === 0 || results.every(({ code }) => code === 0))
         return {};
@@ -1120,11 +930,6 @@ const retryAtCurrentAddress = async (member, site, { host, results }) => {
     const again = await Promise.all(memberCommands({ clientUrl }).map((command) => (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)));
     return { member: { ...member, clientUrl }, results: again };
 };
-/**
- * Reads from the journal whether a failed etcd rejected its key and certificate, or else found its data
- * damaged. A missing database counts as damage without a failed start. Returns `{}` if etcd runs, or is down
- * for another reason. Never throws.
- */
 const observeExitReason = async (site, { service, process, deleted, raftSnapshot, }) => {
     // Until its first raft snapshot, etcd rebuilds a missing database from the WAL.
     if (process === undefined && deleted && (raftSnapshot || !deleted.isRewritable))
@@ -1138,11 +943,6 @@ const observeExitReason = async (site, { service, process, deleted, raftSnapshot
         return { pairRefused };
     return (0,data/* showsDamagedData */.YZ)(said) ? { damaged: said } : {};
 };
-/**
- * Reads the serial number of the certificate that a member serves at its client URL, connecting from its own
- * host. Returns `broken` if etcd answers the handshake with an internal error, and undefined if nothing
- * listens or SSH forwarding is off. Never throws.
- */
 const observeServedCertificate = async (site, { address, clientUrl }) => {
     try {
         const serial = await (0,tls/* servedSerial */.C)(site, address, (0,cluster_member/* portOf */.HM)(clientUrl));
@@ -1152,11 +952,6 @@ const observeServedCertificate = async (site, { address, clientUrl }) => {
         return (0,tls/* isInternalErrorAlert */.wP)(error) ? { kind: 'broken' } : undefined;
     }
 };
-/**
- * Reads all hosts in parallel, in one round trip each, and returns the result of that first pass with a
- * function that completes the observation. `sites` has one entry for each member of `desired`, in any order;
- * `adopted` is in the order of `hosts`. Changes nothing. Throws Failure if a host cannot be read.
- */
 const observeFirstPass = async (desired, sites, adopted = []) => {
     const hosts = await Promise.all((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).map((member, index) => observeHost(desired, member, sites, adopted[index])));
     const seen = observeCluster(hosts);
@@ -1166,13 +961,7 @@ const observeFirstPass = async (desired, sites, adopted = []) => {
         complete: () => completeObservation(desired, hosts, seen),
     };
 };
-/** Observes the hosts and the cluster, and changes nothing. Throws Failure if a host cannot be read. */
 const observe = async (desired, sites) => (await observeFirstPass(desired, sites)).complete();
-/**
- * Completes an observation after its first pass: data comparison, permissions in etcd, served certificates,
- * peers, raft members, v2 keys and exit reasons. Where needed, adds facts for an upgrade, a lost quorum or a
- * partition. If a host has no data, tests connections with temporary listeners.
- */
 const completeObservation = async (desired, hosts, { cluster: reported, silent, serving }) => {
     const comparing = observeData(serving);
     const listing = observeV2Keys(desired, hosts, reported);
@@ -1226,10 +1015,6 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
     };
 };
 const mayGetNewMember = ({ members }, { member, host, site }) => !host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site) && members.some(({ name }) => name === member.name);
-/**
- * Reads the facts of a member's host, with member list and status, and starts to fetch its served certificate
- * and metrics. After `retryAtCurrentAddress`, the returned member may have another client URL.
- */
 const observeHost = async (desired, member, sites, adopted) => {
     const site = sites.find((candidate) => candidate.member === member.name);
     if (!site)
@@ -1256,11 +1041,6 @@ const observeHost = async (desired, member, sites, adopted) => {
     return { ...seen, results: await resultsAfterElection(seen) };
 };
 const isActive = ({ host }) => host.service.activeState === 'active';
-/**
- * Returns which certificate a running member serves. One that is still starting is asked at its peer port,
- * because the client port opens only once it has joined (etcd server/embed/etcd.go). An active one is asked
- * again if the first try gave nothing, because it may have joined since.
- */
 const servedCertificate = async (seen) => {
     const { host, member, site } = seen;
     if (host.process === undefined)
@@ -1295,7 +1075,6 @@ const withIdentity = (seen) => {
 /* harmony import */ var _discovered_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45464);
 /* harmony import */ var _links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(43405);
 /* harmony import */ var _loopback_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34567);
-/** Reads what is left on the hosts of a cluster that has no quorum. */
 
 
 
@@ -1307,10 +1086,6 @@ const withIdentity = (seen) => {
 
 
 
-/**
- * Reads from disk what each member still holds of a cluster without a quorum. Returns undefined if there is a
- * quorum, an unfinished bootstrap, or no data at all. Changes nothing.
- */
 const observeOfflineData = async (hosts, cluster) => {
     const holding = hosts.filter(({ host, site }) => host.hasMemberData && (0,_discovered_js__WEBPACK_IMPORTED_MODULE_6__/* .hasLayout */ .Dn)(site));
     const begun = hosts.some(({ host }) => host.bootstrapMarker !== undefined);
@@ -1318,12 +1093,7 @@ const observeOfflineData = async (hosts, cluster) => {
         return undefined;
     return (await Promise.all(holding.map((seen) => readOfflineData(seen, hosts)))).flat();
 };
-/** etcd 3.4 lists members even without a quorum, so the statuses are checked for a leader too. */
 const hasNoLeader = (cluster) => cluster === undefined || cluster.statuses?.every(({ raft }) => raft === undefined) === true;
-/**
- * Reads identity, log position, revision and known members from one host's data, and tries to connect to
- * those members outside `hosts`. Empty if the WAL is unreadable.
- */
 const readOfflineData = async (seen, hosts) => {
     const { site, host } = seen;
     const [excerpts, revision] = await Promise.all([
@@ -1356,17 +1126,9 @@ const readOfflineData = async (seen, hosts) => {
         },
     ];
 };
-/**
- * Returns the peer URLs in a member's raft snapshot and then in its log, if its database may have older ones.
- * etcd 3.5.1 to 3.5.19 never updates a member's row there (etcd issue 19557), and later patches keep it.
- */
 const movesOf = ({ host, raftSnapshot }, { moves }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(host.binaries.etcd?.version ?? '') === '3.5'
     ? [...(0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInRaftSnapshot */ .vG)(raftSnapshot), ...moves.flatMap(_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .peerUrlsInLogEntry */ .Yw)]
     : [];
-/**
- * Returns a member's ID if one of its peer URLs accepts a connection from this host, or else nothing. Such a
- * member may still be serving together with others.
- */
 const idIfReachable = async (session, { id, peerUrls }) => {
     const found = await Promise.all(peerUrls
         .filter((text) => URL.canParse(text))
@@ -1374,13 +1136,8 @@ const idIfReachable = async (session, { id, peerUrls }) => {
     return found.some(({ outcome }) => outcome === 'reached') ? [id] : [];
 };
 const METRICS_MS = 3000;
-/**
- * A running member without a quorum answers no client and locks its database, so only its metrics have the
- * revision. They also cover a stopped member whose database the etcd of another service has open.
- */
 const readRevision = async (seen) => (seen.host.process === undefined ? await revisionFromDatabase(seen) : undefined) ??
     (0,_loopback_js__WEBPACK_IMPORTED_MODULE_8__/* .revisionFromMetrics */ .LJ)(seen.site, METRICS_MS);
-/** Reads the revision in a stopped member's database, which may lack the last commits of the WAL. */
 const revisionFromDatabase = async ({ site, host }) => {
     const version = host.binaries.etcd?.version ?? '';
     const database = (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .databasePath */ .X6)(site.layout);
@@ -1405,11 +1162,6 @@ const revisionFromDatabase = async ({ site, host }) => {
 
 
 const KEYS = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'];
-/**
- * Returns a request with the subject, key type, DNS and IP names, and server and client usages of `model`.
- * `add` has more names, and `replace` maps names and the CN ('' drops a name). An unsupported key type
- * becomes rsa-4096 if RSA, else ecdsa-p384.
- */
 const requestLike = (model, { replace, add = [] } = {}) => {
     const renamed = (name) => replace?.get(name) ?? name;
     const names = [...model.sans.dns, ...model.sans.ips].map(renamed).filter((name) => name !== '');
@@ -1420,10 +1172,6 @@ const requestLike = (model, { replace, add = [] } = {}) => {
         usages: _issue_js__WEBPACK_IMPORTED_MODULE_2__/* .MEMBER_USAGES */ .y.filter((usage) => (0,_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .allowsUsage */ .Y_)(model, usage)),
     };
 };
-/**
- * Returns why this action cannot issue an equivalent of a certificate: it is a CA, or has a subject or
- * alternative names that the action cannot write. Returns undefined otherwise.
- */
 const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
     if (isCa === true)
         return 'is a CA certificate';
@@ -1455,10 +1203,6 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 /* harmony import */ var _certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(17247);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
-/**
- * Decides on the certificates of another tool's member. They are renewed where they are and as they are, and
- * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
- */
 
 
 
@@ -1468,10 +1212,6 @@ const whyNotReissuable = ({ subject, sans, extensions, isCa, }) => {
 
 
 
-/**
- * Forecasts an adopted member's TLS files after a renewal: an empty `names` field marks both certificates as
- * newly issued. Their old text stays, because the CA is the same.
- */
 const withRenewedInPlace = (files) => {
     const foreseen = (file) => file && { ...file, names: '' };
     return {
@@ -1480,7 +1220,6 @@ const withRenewedInPlace = (files) => {
         peerCertificate: foreseen(files.peerCertificate),
     };
 };
-/** Omits a pair that is missing or unreadable, or that an earlier step of the run will have issued. */
 const keyPairsOf = ({ files, adopted }) => ['server', 'peer'].flatMap((role) => {
     const [certificate, key] = [files[`${role}Certificate`], files[`${role}Key`]];
     const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .readCertificate */ .w$)(certificate?.text ?? '');
@@ -1498,7 +1237,6 @@ const renewalRequestFor = (desired, { leaf }) => {
     };
 };
 const sharesKeyWithOthers = ({ leaf }, others) => others.flatMap(keyPairsOf).some((other) => other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
-/** Returns one clause for each way in which a key and its certificate differ from the inputs that are set. */
 const requestedChanges = (desired, pair, others) => {
     const request = renewalRequestFor(desired, pair);
     const key = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-key') ? pair.leaf.key : request.key;
@@ -1508,10 +1246,6 @@ const requestedChanges = (desired, pair, others) => {
         ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(wantsOwn && sharesKeyWithOthers(pair, others), 'has the same key as another member'),
     ];
 };
-/**
- * Returns why the files of a key and its certificate cannot be replaced safely, or have other uses that a
- * renewal would break, as a clause; undefined if neither is so.
- */
 const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
     const { ca, peerCa } = host.adopted?.layout.adopted?.files ?? {};
     if (/\p{Cc}/u.test(certificate.path + key.path))
@@ -1528,10 +1262,6 @@ const whyPairNotReplaceable = ({ certificate, key, leaf }, host) => {
     const sharesKey = keyPairsOf(host).some((other) => other.leaf.pem !== leaf.pem && other.leaf.x509.publicKey.equals(leaf.x509.publicKey));
     return sharesKey ? 'shares its key with the certificate of the other port' : undefined;
 };
-/**
- * Returns why this run cannot renew a key and its certificate, and what to do; undefined if it can. If an
- * input asks for the renewal (`isAsked`), a run that only plans needs no means to sign.
- */
 const renewalObstacle = (desired, pair, host, isAsked) => {
     const why = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_2__/* .whyNotReissuable */ .p)(pair.leaf) ?? whyPairNotReplaceable(pair, host);
     if (why !== undefined)
@@ -1556,10 +1286,6 @@ const renewalObstacle = (desired, pair, host, isAsked) => {
             needsOtherRun: true,
         };
 };
-/**
- * Reports each CA in `ca-cert` that no chain connects with an adopted member's CA files or certificates.
- * Reports nothing if none of those is readable.
- */
 const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
     const trusted = [host.files.ca?.text, host.adopted?.peerCaPem].join('\n');
     const present = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_0__/* .certificatesIn */ .Yc)([trusted, ...keyPairsOf(host).map(({ certificate }) => certificate.text)].join('\n'));
@@ -1572,7 +1298,6 @@ const unrelatedCaFindings = ({ certificates: { caPem } }, host) => {
         advice: { asBefore: ['ca-cert', 'ca-key'] },
     }));
 };
-/** `isSharedAfter` is whether other members have the same key after this run. */
 const keyWarnings = (desired, host, pair, isSharedAfter) => {
     const { path, mode } = pair.key;
     const wantsShared = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'certificate-mode') && desired.certificates.mode === 'shared';
@@ -1582,10 +1307,6 @@ const keyWarnings = (desired, host, pair, isSharedAfter) => {
         ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!isSharedAfter && wantsShared, 'certificate-mode shared applies only if layout is own; in this layout each member gets its own key'),
     ];
 };
-/**
- * Decides whether a key and its certificate are renewed, and adds `keyWarnings`. An impossible renewal blocks
- * the plan if an input asks for it; one that is only due, or needs another CA, gives a warning.
- */
 const decidePairRenewal = (desired, pair, { host, others, now }) => {
     const { issuerPem = '', renewBeforeMs } = desired.certificates;
     const asked = requestedChanges(desired, pair, others);
@@ -1604,10 +1325,6 @@ const decidePairRenewal = (desired, pair, { host, others, now }) => {
         ? { ...kept, warnings: [`${problem}; ${obstacle.next}`, ...warnings] }
         : { ...kept, findings: [{ kind: 'adopted-pair-not-renewable', problem, next: obstacle.next }] };
 };
-/**
- * Decides which keys and certificates of an adopted member are renewed, and returns them with reasons,
- * findings, notes and warnings. `hosts` are those of the whole cluster.
- */
 const adoptedRenewal = (desired, host, hosts, now) => {
     const others = hosts.filter(({ member, hasMemberData }) => member !== host.member && hasMemberData);
     const decided = keyPairsOf(host).map((pair) => decidePairRenewal(desired, pair, { host, others, now }));
@@ -1635,31 +1352,28 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */   SM: function() { return /* binding */ adoptedChange; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16169);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(99543);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(80572);
-/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(39175);
-/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(99422);
-/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(58070);
-/**
- * Compares a member of another tool with the inputs. Only an input that is set can make a difference, and one
- * drop-in brings the release and the settings.
- */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49830);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(55640);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
+/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(80572);
+/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
+/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
+/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
 
 
 
@@ -1681,59 +1395,43 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 
 
 
-/**
- * Plans our drop-in for an adopted member twice: as the inputs ask (`asked`), and as if no input were set
- * (`unasked`). `runs` is the member's running version.
- */
+
 const planAskedAndUnaskedDropIns = (desired, member, host, runs) => {
     const { layout, release, etcd } = desired;
-    const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
-    const present = { folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host) };
-    const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
-    const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
+    const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startOf */ .GH)(host);
+    const present = { folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .orOwnLayout */ .o4)(host) };
+    const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
+    const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)(start, {
         ...present,
         version: release.version,
         program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
         args: etcd.args,
-        peers: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
-        tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .tlsRequestFor */ .E8)(desired, host),
-        metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
-        localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+        peers: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined,
+        tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__/* .tlsRequestFor */ .E8)(desired, host),
+        metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
+        localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
     });
-    return { asked, unasked: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...present, version: runs }) };
+    return { asked, unasked: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)(start, { ...present, version: runs }) };
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
-/**
- * Checks whether the inputs ask for a new drop-in: they change the planned one, or an input that is set is
- * not in effect. Edits to the other tool's files do not count, even if our drop-in hides them: they wait for
- * the next restart that an input asks for.
- */
 const inputsAskForNewDropIn = (desired, { asked, unasked }) => dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
     // An upgrade that stopped after an intermediate release is undone by setting that release.
     (asked.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
-    asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
-/**
- * Returns the etcd settings that an adopted member has once the inputs are applied, under the names that they
- * have in version `runs`.
- */
+    asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isGiven */ .qR)(desired, input));
 const settingsAfterRun = (desired, member, host, runs) => {
     const last = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
     const plans = planAskedAndUnaskedDropIns({ ...desired, ...last, release: { ...desired.release, version: runs } }, member, host, runs);
     const files = inputsAskForNewDropIn(desired, plans) ? plans.asked.files : undefined;
-    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
+    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host);
     if (files === undefined && running !== undefined)
         return running.known;
-    const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
-    const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
-    return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
+    const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startOf */ .GH)(host);
+    const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(desired.layout).dropIn);
+    return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
         name,
         value,
     }));
 };
-/**
- * Returns the reasons to restart an adopted member, keyed by what the restart changes: release, unit or
- * process. `runs` is the version that it runs, and `dropIn` is undefined if our drop-in stays as it is.
- */
 const restartParts = ({ layout, release: { version } }, host, runs, dropIn) => {
     const installed = host.binaries.etcd?.version;
     const { activeState, subState } = host.service;
@@ -1742,48 +1440,44 @@ const restartParts = ({ layout, release: { version } }, host, runs, dropIn) => {
         parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`]);
     if (dropIn?.files) {
         const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
-        parts.set('unit', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
+        parts.set('unit', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
     }
     if (activeState !== 'active')
-        parts.set('process', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
+        parts.set('process', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
     else if (installed === version && runs !== version)
         parts.set('process', [`its binary is ${version}, which it does not run yet`]);
     return parts;
 };
-const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!hasMemberData, {
+const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(!hasMemberData, {
     kind: 'data-missing',
     problem: `holds no member data in ${layout.dataDir}`,
     next: 'bring its disk back (is it mounted?)',
 });
-/**
- * Compares an adopted member with the inputs. Returns its `MemberChange`: reasons to restart or renew,
- * drop-in, findings, warnings and notes. `desired` must have that member's layout.
- */
 const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved = [] }) => {
     const { release } = desired;
     const status = cluster?.statuses?.find((one) => one.member === member.name);
-    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .aw)(host, cluster);
+    const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_20__/* .servedVersion */ .aw)(host, cluster);
     const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version);
     const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
     const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked;
     const parts = restartParts(desired, host, version, dropIn);
-    const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
+    const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE);
     if (relisted.length > 0)
         parts.set('address', relisted);
-    const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
-    const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .overrideRemarks */ .Wp)(host, version, dropIn ? undefined : unasked);
-    const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
+    const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .forceFlagFindings */ .ys)(desired, host)];
+    const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .overrideRemarks */ .Wp)(host, version, dropIn ? undefined : unasked);
+    const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_15__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
     const isActive = host.service.activeState === 'active';
     // As in our own layout, a new pair brings back a member that waits for its peers, or one without a quorum.
     const cutOff = renewal.renew.length > 0 &&
-        (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, hosts, now) &&
+        (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .isCutOff */ .o7)(host, hosts, now) &&
         (host.process !== undefined || cluster === undefined);
     if (!isActive && cutOff)
         parts.delete('process');
     if (!isActive && !cutOff && renewal.renew.length > 0)
         parts.set('certificate', renewal.renew);
-    const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
-    const about = (text) => `${member.name}: ${text}`;
+    const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__/* .snapshotTool */ .xz)(release.version);
+    const about = (text) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member.name, text);
     return {
         member,
         host,
@@ -1794,12 +1488,12 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
         version,
         parts,
         correct: [],
-        tools: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
+        tools: (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
         renew: parts.has('certificate') ? [] : renewal.renew,
         findings: [
             ...adoptedDataFindings(desired, host),
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
-            ...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
+            ...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .layoutFindings */ .BE)(desired, host),
             ...renewal.findings,
             ...(dropIn?.findings ?? []),
             ...(parts.size > 0 ? pending : []),
@@ -1811,29 +1505,25 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
             ...pending.map(({ problem, next }) => `${problem}; ${next}`),
             ...remarks.warnings,
             ...renewal.warnings,
-            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
-                (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) !== undefined &&
-                (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
-            ...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .adoptedUnitWarnings */ .hV)(desired, host),
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(desired.members.length === 1 &&
+                (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) !== undefined &&
+                (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_21__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
+            ...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .adoptedUnitWarnings */ .hV)(desired, host),
         ].map(about),
         notes: [...remarks.notes, ...renewal.notes].map(about),
     };
 };
-/**
- * Returns the file changes that give an adopted member this drop-in and, if given, this copy of its config
- * file. The copy may hold secrets, so it gets no diff.
- */
 const overrideChanges = ({ member, adopted }, dropIn, config) => {
-    const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
+    const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout);
     const { unitText = '', config: copy } = adopted.override;
     const change = (path, before, after) => ({
         member,
         path,
-        before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(before),
-        after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(after),
+        before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .sha256 */ .sc)(before),
+        after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .sha256 */ .sc)(after),
     });
     return [
-        { ...change(paths.dropIn, unitText, dropIn), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .diffLines */ .Pp)(unitText, dropIn) },
+        { ...change(paths.dropIn, unitText, dropIn), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .diffLines */ .Pp)(unitText, dropIn) },
         ...(config === undefined ? [] : [{ ...change(paths.config, copy?.lines ?? '', config), diff: [] }]),
     ];
 };
@@ -1860,10 +1550,6 @@ const overrideChanges = ({ member, adopted }, dropIn, config) => {
 
 
 
-/**
- * Returns the flags that open a cluster's only member to peers; undefined unless it is another tool's, and
- * so far advertises only loopback to them, as etcd does by default.
- */
 const flagsForPeers = ({ peerUrl, address }, host) => {
     const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_2__/* .isAdopted */ .YP)(host) && host.environment?.process && !(0,_locate_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isLocalUrl */ .Lr)(peerUrl) ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host) : undefined;
     if (settings === undefined || settings.configFile?.isRead === false)
@@ -1879,7 +1565,6 @@ const flagsForPeers = ({ peerUrl, address }, host) => {
         ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: own }),
     ];
 };
-/** Checks whether `members` is a single member that other hosts can reach only after a restart. */
 const isClosedToPeers = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)));
 
 
@@ -1893,20 +1578,19 @@ const isClosedToPeers = (members, observed) => members.length === 1 && members.e
 /* harmony export */   T3: function() { return /* binding */ refusalOfIncompleteAdopted; },
 /* harmony export */   s4: function() { return /* binding */ planContainers; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75480);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-/**
- * Plans for clusters that a deploy must not change: those in containers, and those that were not found whole.
- */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75480);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+
 
 
 
@@ -1922,44 +1606,35 @@ const STILL_WORKS = 'health, backup and defrag still work';
 const describeContainerKind = (runBy) => /^the (?:static pod |container kubepods)/.test(runBy)
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image';
-/**
- * This action neither stops nor starts members in containers, so both running and stopped ones are reported.
- */
 const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, process }) => runBy === undefined
     ? []
     : {
         kind: process ? 'runs-in-container' : 'container-stopped',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member),
         problem: process ? `runs in ${describeContainerKind(runBy)}` : `${runBy} is stopped`,
         next: process
             ? `change it with the tool that set it up; ${STILL_WORKS}`
             : 'keep its data, and start it with the tool that set it up',
     });
-/** These inputs only help to find and to query a cluster. */
 const LOCATING = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port'];
 const inputsAskingForChange = (desired, { hosts, cluster }) => {
     const { release, certificates: { caPem }, } = desired;
-    const isOfOtherCa = ({ files: { serverCertificate: file } }) => file !== undefined && caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .isTrustedBy */ .Z8)(file.text, caPem);
+    const isOfOtherCa = ({ files: { serverCertificate: file } }) => file !== undefined && caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .isTrustedBy */ .Z8)(file.text, caPem);
     const asks = {
         version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
-        hosts: cluster && (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
+        hosts: cluster && (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_3__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
         'etcd-args': desired.etcd.args.length > 0,
         'ca-cert': hosts.some(isOfOtherCa),
         'force-new-cluster': desired.force,
         'move-data': desired.moveData,
         layout: desired.ownLayout,
-        tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)),
+        tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .isPlainUrl */ .Aj)),
     };
     return [
         ...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),
-        ..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isGiven */ .qR)(desired, input) && !LOCATING.includes(input)),
+        ..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, input) && !LOCATING.includes(input)),
     ];
 };
-/**
- * Returns an empty plan for a cluster with members in containers, and `desired` with the version that runs.
- * Refuses if the inputs ask for a change, a member does not answer, the cluster ID is not the expected one,
- * or the members' data differs. Undefined if no member is in a container.
- */
 const planContainers = (asked, observed) => {
     const { hosts, cluster } = observed;
     const members = containerFindings(observed);
@@ -1968,33 +1643,33 @@ const planContainers = (asked, observed) => {
     const versions = cluster?.statuses?.map(({ version }) => version) ?? [];
     const inputs = inputsAskingForChange(asked, observed).map((input) => ({
         kind: 'changes-container',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)(input),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutInput */ .qj)(input),
         problem: 'asks for a change of the members',
         next: 'make it match the cluster, or leave it out',
     }));
-    const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .refusalOfDivergence */ .SM)(observed);
+    const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .refusalOfDivergence */ .SM)(observed);
     if (refusal)
         return { plan: refusal, desired: asked };
     if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
         const summary = 'this action neither changes nor starts members in containers';
-        return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: asked };
+        return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: asked };
     }
     const { clusterId } = cluster;
-    const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
+    const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_9__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
     const warnings = hosts.flatMap(({ member, runBy }) => runBy
-        ? `${member}: etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`
+        ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
         : []);
     return {
         plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
-        desired: { ...asked, release: { ...asked.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .lowestVersion */ .fN)(versions), kept: true } },
+        desired: { ...asked, release: { ...asked.release, version: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .lowestVersion */ .fN)(versions), kept: true } },
     };
 };
 const refusalOfIncompleteAdopted = (desired, observed) => {
     const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData);
-    const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-        const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
-        const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .layoutOf */ .aH)(desired, member);
-        const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name);
+    const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+        const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
+        const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, member);
+        const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member.name);
         if (adopted && !hasData) {
             const problem = `has ${adopted.units[0]?.path}, and no data in ${layout.dataDir}`;
             const next = 'bring its disk back (is it mounted?), or restore a snapshot; for a new cluster, uninstall that service first';
@@ -2007,15 +1682,15 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
             kind: 'adopted-without-unit',
             about,
             problem,
-            ...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .allFitOwnLayout */ .Xg)(observed.hosts)
+            ...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .allFitOwnLayout */ .Xg)(observed.hosts)
                 ? { next: 'correct its address in hosts, or restore its unit' }
                 : {
                     next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
-                    advice: _plan_js__WEBPACK_IMPORTED_MODULE_3__/* .OWN_LAYOUT_FIRST */ .lZ,
+                    advice: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .OWN_LAYOUT_FIRST */ .lZ,
                 }),
         };
     });
-    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the adopted cluster is incomplete', findings);
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('the adopted cluster is incomplete', findings);
 };
 
 
@@ -2042,7 +1717,7 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 /* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(6784);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
 /* harmony import */ var _other_etcds_neighbours_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(54374);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(32459);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(87452);
@@ -2068,18 +1743,10 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 
 
 
-/**
- * Reports everything that would make a bootstrap fail half-way. Besides the checks of checks.ts, it requires
- * free ports, empty directories, and that the hosts reach each other.
- */
 const bootstrapFindings = (desired, observed) => [
     ...desired.members.flatMap((member) => newMemberFindings(desired, observed, member)),
     ...reachabilityFindings(desired.members, observed),
 ];
-/**
- * Reports what would keep a new member from starting on its host. Its data and WAL directories must be empty,
- * unless `expectsFiles` says that an interrupted run or a replaced member has left files there.
- */
 const newMemberFindings = (desired, observed, member, { expectsFiles } = { expectsFiles: false }) => {
     const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
     return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
@@ -2155,11 +1822,6 @@ const portFindings = ({ etcd }, { listeners, service }) => {
         return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: ours.next }];
     });
 };
-/**
- * Plans a new cluster, or the rest of an interrupted bootstrap; refuses if the hosts are not ready. Once the
- * members have formed a cluster, it accepts writes. So running members are then left as they are, and only
- * missing ones are started.
- */
 const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
     const begun = hasFormedCluster(desired, observed);
     const hosts = desired.members.map((member) => {
@@ -2214,10 +1876,6 @@ const destroyedNotes = ({ hosts }) => {
         ]
         : [];
 };
-/**
- * Checks whether the members have had a quorum. With Type=notify, a unit is active only after that (etcd
- * server/etcdmain/etcd.go).
- */
 const hasFormedCluster = (desired, observed) => observed.cluster !== undefined ||
     desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member).service.activeState === 'active');
 
@@ -2239,7 +1897,7 @@ const hasFormedCluster = (desired, observed) => observed.cluster !== undefined |
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(70640);
 /* harmony import */ var _state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(88738);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
@@ -2258,7 +1916,6 @@ const hasFormedCluster = (desired, observed) => observed.cluster !== undefined |
 
 
 
-/** The kind of the finding that reports each kind of evidence. */
 const FINDING_KINDS = {
     bare: 'no-data',
     marked: 'prepared-without-data',
@@ -2269,12 +1926,7 @@ const FINDING_KINDS = {
     unlinked: 'log-deleted-while-running',
     foreign: 'other-etcd',
 };
-/** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
 const hasRetiredUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !(0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host);
-/**
- * Returns the desired layout with the data and WAL directories from a host's unit; unchanged if that unit is
- * not ours.
- */
 const layoutInUnit = (desired, host) => {
     const present = (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .presentMemberOn */ .pX)({}, host);
     if (present === undefined)
@@ -2282,7 +1934,6 @@ const layoutInUnit = (desired, host) => {
     const { isLogInWalDir, ...layout } = desired.layout;
     return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .KEPT_INPUTS */ .fe }, [present]) };
 };
-/** Classifies a member's host by its traces of etcd: data, marker, unit, processes and peer port. */
 const evidenceOf = (desired, observed, member) => {
     const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
     const { dataDir } = desired.layout;
@@ -2331,11 +1982,6 @@ const evidenceOf = (desired, observed, member) => {
         return evidence('marked', 'was prepared for this bootstrap and holds no data');
     return evidence('bare', `holds no data in ${dataDir}`);
 };
-/**
- * Returns a clause that says that a member has lost its WAL. Undefined unless its unit uses the requested
- * directories and requires a WAL, and neither the member nor a conflicting etcd runs. Call it only for a host
- * without data.
- */
 const describeLostLog = (desired, member, host) => {
     const { service, process } = host;
     const text = service.unit?.text;
@@ -2367,11 +2013,6 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
     }
     return undefined;
 };
-/**
- * Describes the etcds on a member's host that conflict with the member but do not run: units, static pods and
- * data. Undefined if there are none. Each may be all that is left of the intended cluster. `others` lists the
- * candidates, and may add running ones.
- */
 const dormantEvidence = (desired, observed, member, others = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
     const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
     const [first] = found;
@@ -2384,10 +2025,6 @@ const dormantEvidence = (desired, observed, member, others = _other_etcds_other_
             clause: found.map(({ clause }) => clause).join('; and '),
         };
 };
-/**
- * Reports a peer address that answers although nothing on the host listens there: an etcd in a container, or
- * another machine. Reports nothing while the member of this bootstrap is starting.
- */
 const unexplainedListener = ({ etcd }, { links }, { name, peerUrl }, host, hasOurMarker) => {
     const link = links.find(({ to, outcome }) => to === name && outcome === 'reached');
     const explained = host.process !== undefined || host.listeners.some(({ port }) => port === etcd.peerPort);
@@ -2400,10 +2037,6 @@ const unexplainedListener = ({ etcd }, { links }, { name, peerUrl }, host, hasOu
         next: 'first find out which machine has that address (ip neigh on the host that asked), or choose another host or peer-port',
     };
 };
-/**
- * Checks whether a service's flags set the requested data and WAL directories. The same paths in variables or
- * a config file do not count: such a service is not ours, and may have lost its data.
- */
 const usesRequestedDirectories = (desired, member, settings) => {
     if (settings === undefined)
         return false;
@@ -2431,19 +2064,20 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony export */   t9: function() { return /* binding */ peerNameOn; },
 /* harmony export */   zZ: function() { return /* binding */ nextNameStep; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
-/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55409);
-/* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19311);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
+/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
+/* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60121);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2463,38 +2097,27 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 
 
+
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
-/** Returns the common name with which a member shows itself to its peers; undefined without a certificate. */
 const peerNameOn = ({ files }) => {
-    const subject = (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
-    return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject);
+    const subject = (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+    return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject);
 };
-/** Returns the values of `ALLOWED_CN` that a member runs with and would start with, as far as it has any. */
-const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
-/**
- * Checks whether a member has peers, and all of them turn it away for its common name alone. With a
- * certificate of another CA, its own CA file may be wrong too, and a new pair would not bring it back.
- */
+const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) || []);
 const isNameTurnedAway = (host, hosts) => {
     const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
-    const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
-    const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U)(other));
+    const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+    const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U)(other));
     return others.every(turnsAway) && others.some(trusts);
 };
-/** Returns the value of `ALLOWED_CN` in this action's unit for these inputs; empty if it has no such flag. */
-const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) ?? '';
-/** Returns the inputs with this value of `ALLOWED_CN` in `etcd-args`. Empty takes the flag away. */
+const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) ?? '';
 const withAllowed = (desired, value) => ({
     ...desired,
     etcd: {
         ...desired.etcd,
-        args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
+        args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz, value }],
     },
 });
-/**
- * Returns the inputs that the next step must follow, so that no member is turned away by another; undefined
- * if `asked` itself will do.
- */
 const nextNameStep = (asked, { hosts, cluster }) => {
     // A bootstrap restarts all its members at once, and other tools' members keep their flags.
     const isBootstrap = cluster === undefined && hosts.some(({ bootstrapMarker }) => bootstrapMarker);
@@ -2504,52 +2127,43 @@ const nextNameStep = (asked, { hosts, cluster }) => {
     const [inForce, atEnd] = [members.flatMap(allowedOn), allowedBy(asked)];
     if (inForce.length === 0 && atEnd === '')
         return undefined;
-    const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
+    const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name));
     // A name that is turned away already is not let in for the sake of a step.
     const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted);
-    const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowing */ .SL)([...atEnd.split(','), ...inUse, ...names]);
-    if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
-        const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(atEnd, name));
+    const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .allowing */ .SL)([...atEnd.split(','), ...inUse, ...names]);
+    if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
+        const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(atEnd, name));
         return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) };
     }
     const subject = admittedSubject(asked, members, isAdmitted);
     if (subject === undefined)
         return undefined;
     const waiting = { ...asked, certificates: { ...asked.certificates, subject } };
-    return { kind: 'admit', desired: withAllowed(waiting, meanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
+    return { kind: 'admit', desired: withAllowed(waiting, meanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))) };
 };
-/**
- * Returns the subject that members keep until all admit the new name: the most common one that all admit and
- * trust. If an older release of this action has renamed them past their flag, it is the new subject with the
- * name that they admit. Undefined if they agree on no name, as after an edit of one unit.
- */
 const admittedSubject = ({ certificates }, members, isAdmitted) => {
     const present = members
         .flatMap(({ files }) => files.peerCertificate ?? [])
-        .filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
-        .map((file) => (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
-        .filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
+        .filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(text, ca.text)))
+        .map((file) => (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+        .filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSubject */ .jj)(subject).length === 0);
     if (present[0])
-        return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(present, present[0]);
+        return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .mostCommon */ .fA)(present, present[0]);
     const areAllLimited = members.length > 1 && members.every((host) => allowedOn(host).length > 0);
     const name = areAllLimited ? allowedOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
     const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
     return name === undefined ? undefined : [...others, ['CN', name]];
 };
-/**
- * Returns the plan of a stop on the way to another common name, with a note on what follows. Refuses if the
- * members should learn the name and nothing would teach them.
- */
 const explainNameStep = (plan, { kind }, asked) => {
     if (plan.kind === 'blocked')
         return plan;
-    const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject));
-    if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .hasNoOwnWork */ .ts)(plan)) {
-        const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
+    const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(asked.certificates.subject));
+    if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_12__/* .hasNoOwnWork */ .ts)(plan)) {
+        const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz} that is not in their units`;
         const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
-        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(NAMES_REFUSED, {
+        return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(NAMES_REFUSED, {
             findings: [
-                { kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
+                { kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
             ],
         });
     }
@@ -2561,7 +2175,7 @@ const explainNameStep = (plan, { kind }, asked) => {
 const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
 const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const toAllow = (desired, value, purpose = '') => ({
-    next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
+    next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`),
     advice: {
         set: {
             'etcd-args': withAllowed(desired, value)
@@ -2571,82 +2185,72 @@ const toAllow = (desired, value, purpose = '') => ({
     },
 });
 const OPENS = ', with nothing after the =, which lets every certificate of the CA impersonate a member';
-/**
- * Reports inputs with which the members would turn each other away, or their peer port would silently open to
- * clients.
- */
 const peerNameFindings = (desired, { hosts }) => {
     if (desired.layouts)
         return theirPeerNameFindings(desired, hostsOfMembers(hosts));
-    const [allowed, name] = [allowedBy(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+    const [allowed, name] = [allowedBy(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)];
     const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
-    const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
+    const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name), {
             kind: 'peer-name-not-allowed',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
-            problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
+            problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
             ...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
             kind: 'peer-name-missing',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
             problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
             ...toAllow(desired, '', `${OPENS}; or give the subject a CN without a comma`),
         }),
     ];
 };
-/** Does `peerNameFindings` for another tool's members, whose flags and names change in one step. */
 const theirPeerNameFindings = (desired, members) => {
-    const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
+    const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz);
     const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
-    const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(given, name));
-    const next = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
-    const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
-    const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, next));
+    const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(given, name));
+    const next = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject);
+    const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
+    const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, next));
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(refused.length > 0, {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(refused.length > 0, {
             kind: 'peer-name-not-allowed',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
-            problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
-            next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
+            problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
+            next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
         }),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && limit !== undefined, {
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isRenamed && limit !== undefined, {
             kind: 'peer-name-not-allowed',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
-            problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
-            next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
+            problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
+            next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later)`),
         }),
     ];
 };
-/** Reports a step whose members would get several names in `ALLOWED_CN`, on a release that takes only one. */
 const nameListFindings = (asked, target) => {
     const { version } = target.release;
     const allowed = target.layouts ? '' : allowedBy(target);
-    const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
+    const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(target.certificates.subject);
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .takesNameList */ .wP)(version), {
         kind: 'peer-name-list',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('version'),
         problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-        ...toAllow(asked, '', `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
+        ...toAllow(asked, '', `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
     });
 };
-/**
- * Reports each of `client-certificates` that would get a common name of the members, if their peer port is
- * limited to that name. An open port admits every client anyway.
- */
 const clientNameFindings = (desired, { hosts }) => {
     const { clients = [], subject } = desired.certificates;
     if (clients.length === 0)
         return [];
     const members = hostsOfMembers(hosts);
-    const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
+    const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
     const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)];
-    const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .singlesOut */ .Uu)(allowed, name)));
-    return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
+    const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .singlesOut */ .Uu)(allowed, name)));
+    return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
         kind: 'client-named-like-members',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
-        problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .PASSES_FOR_MEMBER */ .ro}`,
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('client-certificates'),
+        problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .PASSES_FOR_MEMBER */ .ro}`,
         next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
     }));
 };
@@ -2675,10 +2279,6 @@ const clientNameFindings = (desired, { hosts }) => {
 
 
 
-/**
- * Returns a stand-in for the certificate that a step will issue to a member, because the planner cannot sign
- * one. The stand-in has the requested DNS names and addresses, and the issuer's PEM as its text.
- */
 const foreseenCertificate = (target, member, trustedPem) => ({
     path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(target.layout).serverCertificate,
     mode: '644',
@@ -2687,19 +2287,13 @@ const foreseenCertificate = (target, member, trustedPem) => ({
     names: requestedNames(target, member),
     subject: target.certificates.subject,
 });
-/** Returns the subject of a real or foreseen certificate; undefined if it is missing or cannot be read. */
 const subjectOfCertificate = (file) => file && ('names' in file ? file.subject : (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(file.text)?.subject);
-/** Returns the DNS names and addresses of a real or foreseen certificate; none if it cannot be read. */
 const namesOfCertificate = (file) => {
     if (file && 'names' in file)
         return file.names.split(', ').map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5);
     const { dns = [], ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(file?.text ?? '')?.sans ?? {};
     return [...dns, ...ips].map(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5);
 };
-/**
- * Returns why a certificate that an earlier step will issue must be replaced again: a clause each if its
- * names or its subject are not the requested ones. Returns undefined for a real certificate.
- */
 const whyReplaceForeseenCertificate = (file, request, member) => {
     if (!('names' in file))
         return undefined;
@@ -2742,12 +2336,6 @@ const requestedNames = ({ members, certificates }, member) => {
 
 
 
-/**
- * Returns whether certificates may be renewed now, and findings for members, or else notes on clients, that a
- * rollout of `ca-cert` would lock out. etcd reads its CA file once, and its certificate at every handshake
- * (client/pkg/transport/listener.go). So a CA is never removed while members have certificates from it, and a
- * new CA signs only once every member trusts it.
- */
 const judgeTrust = (desired, all, now) => {
     const { certificates, layout } = desired;
     const wanted = certificates.caPem;
@@ -2799,10 +2387,6 @@ const haveAllIssuersExpired = (hosts, now) => {
     const issuers = hosts.flatMap(({ files }) => (0,_pki_expiry_js__WEBPACK_IMPORTED_MODULE_4__/* .chainExpiry */ .Vm)(files.peerCertificate?.text ?? '', files.ca?.text ?? '')?.ca ?? []);
     return issuers.length > 0 && issuers.every(({ notAfter }) => notAfter < now);
 };
-/**
- * Checks whether a member is down while another runs, and neither trusts nor is trusted by any other member.
- * Its CA does not count as in use, because a restart replaces it.
- */
 const isDownWithForeignCa = (host, hosts) => {
     const others = hosts.filter((other) => other !== host);
     const accepts = ({ files }, leaf) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(leaf.files.peerCertificate?.text ?? '', files.ca?.text ?? '');
@@ -2885,7 +2469,6 @@ var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
 var catalogue = __webpack_require__(15927);
 ;// CONCATENATED MODULE: ./src/etcd/releases/known-changes.ts
-/** Changes in etcd's behavior that clients or operators notice after an upgrade with the same settings. */
 
 
 const ifUnset = (name) => ({
@@ -2962,14 +2545,12 @@ const KNOWN_CHANGES = [
         source: 'etcd.io docs/v3.6/upgrades/upgrade_3_6',
     },
 ];
-/** Returns the release that brought a change to this version; undefined if the version lacks the change. */
 const introducedIn = ({ since }, version) => {
     const first = since.findLast((release) => (0,cluster_version/* compareMinors */.I2)(release, version) <= 0);
     return first !== undefined && ((0,cluster_version/* minorOf */.Hs)(first) !== (0,cluster_version/* minorOf */.Hs)(version) || !(0,cluster_version/* isDowngrade */.qk)([first], version))
         ? first
         : undefined;
 };
-/** Returns the changes that a member meets when it goes from one release to another, a sentence each. */
 const changesBetween = (from, to, member) => KNOWN_CHANGES.flatMap((change) => {
     const { shownIn, effect, only } = change;
     const release = introducedIn(change, to);
@@ -2987,7 +2568,6 @@ var settings_settings = __webpack_require__(42445);
 
 
 
-/** Returns the known changes of etcd that the restarts bring to this cluster, by the part of the plan. */
 const knownChangesFor = (desired, observed, rolling) => {
     const authentication = isAuthenticationOn(observed);
     const changes = rolling
@@ -3012,9 +2592,7 @@ const settingsAfter = (desired, { member, host, version }) => {
         ? (0,differences/* settingsAfterRun */.zG)(own, member, host, version)
         : [...((0,settings_settings/* serviceSettings */.xw)(host)?.all ?? []).flatMap(asVariable), ...(0,flags/* memberFlags */.mR)(own, member)];
 };
-/** Our unit replaces a member's flags, and leaves its variables as they are. */
 const asVariable = ({ name, value = '', from }) => from === 'variable' ? [{ name, value }] : [];
-/** A deploy reads the users unless the metrics, which also list the peers, show that there never were any. */
 const isAuthenticationOn = ({ users, usersUnread, upgrade, hosts }) => users?.isOn ??
     upgrade?.authentication ??
     (usersUnread === undefined && hosts.some(({ peers }) => peers !== undefined) ? false : undefined);
@@ -3064,10 +2642,6 @@ var summary = __webpack_require__(66844);
 
 
 
-/**
- * Reduces a member's change to what is possible without a quorum: no restart, and a new certificate only if
- * all members reject its present one.
- */
 const onlyCutOffRenewal = (change) => ({
     ...change,
     parts: new Map(),
@@ -3081,10 +2655,6 @@ const describePresent = (desired, observed, rollout) => {
     const version = release.kept ? (0,versions/* servedVersions */.RI)(observed).join(' and ') : release.version;
     return (0,cluster_desired/* describeCluster */.K$)({ ...desired, release: { ...release, version } });
 };
-/**
- * Returns the plan for a cluster that already matches the inputs. Its stages, if any, only finish the work of
- * earlier runs.
- */
 const planWithoutChanges = ({ desired, observed, limit }, { stages, units }) => {
     const { hosts, cluster } = observed;
     const what = describePresent(desired, observed, limit.rollout);
@@ -3103,11 +2673,6 @@ const planWithoutChanges = ({ desired, observed, limit }, { stages, units }) => 
                         : `confirm or roll back what an earlier run left unconfirmed: ${asAsked}`;
     return { kind: 'ready', stages, units, summary };
 };
-/**
- * Plans the fewest changes that bring an existing cluster to `desired`, one restart at a time; blocked if
- * that is impossible or unsafe. Plans no restart if new certificates may restore a lost quorum. `waypoints`
- * are the run's later targets.
- */
 const planChange = (desired, observed, options, waypoints = []) => {
     const change = assessChange(desired, observed, options, waypoints);
     return (refusalOfImpossible(change) ??
@@ -3119,10 +2684,6 @@ const planChange = (desired, observed, options, waypoints = []) => {
         refusalOfSnapshot(change) ??
         planAllowedChange(change));
 };
-/**
- * Compares each member with the inputs, and gathers the results of the checks on trust, quorum, hosts,
- * release and connections from which `planChange` allows or refuses the change.
- */
 const assessChange = (desired, observed, { now, moved = [] }, waypoints) => {
     const releases = (0,release_upgrade/* laterReleases */.$A)(desired, waypoints);
     const trust = (0,certificates_trust/* judgeTrust */.g)(desired, observed.hosts, now);
@@ -3157,7 +2718,6 @@ const assessChange = (desired, observed, { now, moved = [] }, waypoints) => {
         deadLinks: deadLinkFindings(desired, observed, changes),
     };
 };
-/** Finds missing connections between members that these changes will not restore. */
 const deadLinkFindings = (desired, observed, changes) => {
     const restored = changes.flatMap(({ member, mendsLinks, cutOff, down, parts, renew }) => {
         const comesBack = cutOff || (down && parts.size + renew.length > 0);
@@ -3172,10 +2732,6 @@ const refusalOfImpossible = ({ desired, observed, changes, trust }) => (0,blocke
     ...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), findings)),
     ...trust.findings,
 ]);
-/**
- * Plans a step without restarts whose certificates and tools may bring the quorum back. Undefined if the
- * quorum holds, or they cannot help.
- */
 const planQuorumRepair = (change) => {
     if (!change.repairsQuorum)
         return undefined;
@@ -3314,10 +2870,6 @@ const notesAndWarnings = (change, stages) => {
         ...(clientEffects.length > 0 && { clientEffects }),
     };
 };
-/**
- * Checks whether changes without a restart may bring the quorum back: a rejected certificate is replaced, or
- * certificates are renewed while the tools that query a member need installing.
- */
 const mayRestoreQuorum = (changes) => changes.some(({ cutOff }) => cutOff) ||
     (changes.some(({ renew }) => renew.length > 0) && changes.some(({ tools }) => tools.length > 0));
 const plannedUnits = (changes) => changes.map(({ member, unit, override }) => ({ member: member.name, settled: unit, ...override }));
@@ -3342,23 +2894,27 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony export */   f: function() { return /* binding */ memberChange; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80889);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80572);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19311);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52851);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80889);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(80572);
+
+
 
 
 
@@ -3378,23 +2934,23 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
     const { release } = desired;
-    const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
-    const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
-    const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host)
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
+    const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_17__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
+    const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
+    const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_14__/* .isAdopted */ .YP)(host)
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
         : changeInOurLayout(forMember, observed, member, context);
     return release.kept ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
     const moves = moved.filter((entry) => entry.member.name === member.name);
     const statuses = observed.cluster?.statuses;
     const status = statuses?.find((candidate) => candidate.member === member.name);
     const active = host.service.activeState === 'active';
-    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
-    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_10__/* .differencesOf */ .g6)(desired, member, host, {
+    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_13__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_12__/* .differencesOf */ .g6)(desired, member, host, {
         phase: 'cluster',
         unit,
         now,
@@ -3404,7 +2960,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
     const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
     const reasons = liveReasons('certificate');
     const isRefused = reasons.length > 0 &&
-        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
     const renewal = decideRenewal(desired, host, reasons, { trust, isRefused });
     const cutOff = renewal.renew.length > 0 && isRefused;
     // A process that waits for its peers needs no restart once they accept its certificate.
@@ -3412,13 +2968,13 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
     // Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
     // first. A member that moves gets the pair together with its new address.
     const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
+    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .atCurrentAddress */ .D2)(member, host);
     // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
     // certificate change in one restart.
     const canSwapWhileRunning = (active && place === member) || waits || hasExited;
-    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
+    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .proxyReasons */ .qs)(desired, observed, member);
     const parts = new Map([
-        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
+        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_15__/* .movedReason */ .aE)],
         ['release', restartReasons('release')],
         ['unit', restartReasons('unit')],
         ['ca', restartReasons('ca')],
@@ -3426,7 +2982,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         ['certificate', canSwapWhileRunning ? [] : renewal.renew],
         ['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
     ].filter(([, reasons]) => reasons.length > 0));
-    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
+    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_8__/* .environmentFindings */ .c9)(desired, member, host);
     const restarts = parts.size > 0;
     return {
         member,
@@ -3434,15 +2990,15 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
         cutOff: cutOff && canSwapWhileRunning,
         leads: status?.isLeader ?? false,
-        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
-        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
+        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
+        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_17__/* .servedVersion */ .aw)(host, observed.cluster),
         parts,
         correct: liveReasons('modes', 'directories', 'boot', 'unit'),
         tools: liveReasons('tools'),
         renew: canSwapWhileRunning ? renewal.renew : [],
         findings: [
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_9__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_9__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
             ...renewal.findings,
             ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
         ],
@@ -3450,45 +3006,39 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         rewritten: differences.some(({ aspect }) => aspect === 'unit'),
         warnings: [
             ...(restarts ? [] : inherited).map(({ problem, next }) => `${member.name} would not come back from its next restart: ${problem}; ${next}`),
-            ...openUnitWarnings(desired, host).map((warning) => `${member.name}: ${warning}`),
+            ...openUnitWarnings(desired, host).map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member.name, warning)),
         ],
-        notes: [...renewal.notes, ...dropInNotes(host)].map((note) => `${member.name}: ${note}`),
+        notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member.name, note)),
     };
 };
 const openUnitWarnings = ({ layout }, { service }) => {
     // The unit of a masked service is a link to /dev/null.
     if (service.unit === undefined || service.loadState === 'masked')
         return [];
-    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .giveToRootAdvice */ .l)(path)}`);
+    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_3__/* .unitPath */ ._c)(layout)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
-    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .uncoveredSourceAddresses */ .$_)(host);
-    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
+    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .uncoveredSourceAddresses */ .$_)(host);
+    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
     return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
-const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
-/** A drop-in may set these flags and is never edited, so a restart would not help. */
+const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
 const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dropIns.length === 0 || needsReload
     ? []
     : flags.map((detail) => ({
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-        next: `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
+        next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .K)([], `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
     }));
-const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
-/**
- * Decides whether a certificate that is due is renewed now, kept for later, or blocks the plan. Renewal waits
- * until every member trusts the signing CA and, unless the certificate is rejected already, until clients
- * were given time to trust a new CA. A rejected or untrusted one that must wait blocks the plan.
- */
+const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
 const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused }) => {
     if (reasons.length === 0)
         return { renew: [], notes: [], findings: [] };
     const waits = certificates.caChange?.step === 'trust' && !isRefused;
     if (mayRenew && !waits)
         return { renew: reasons, notes: [], findings: [] };
-    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
     const until = waits
         ? 'until members get certificates from the new CA'
         : 'in this run, and is renewed by the next';
@@ -3519,22 +3069,23 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony export */   qs: function() { return /* binding */ judgeReadiness; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
-/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68578);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48720);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51286);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16887);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81199);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(51075);
+/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
 
 
 
@@ -3552,62 +3103,47 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 
 
 
-/**
- * If the member runs with a CA that no other member has, returns the kind, problem and advice that replace
- * those of a finding that it is down: a start would not help. Otherwise returns {}.
- */
+
 const differentCaCause = ({ layout }, host, hosts) => {
     const { files, process } = host;
     const certificate = files.peerCertificate?.text ?? '';
-    const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
+    const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
     const others = hosts.filter((other) => other !== host && other.files.ca !== undefined);
     if (process === undefined || others.length === 0 || !trusts(host) || others.some(trusts))
         return {};
     return {
         kind: 'different-ca',
         problem: 'uses a different CA than all other members, so they reject each other',
-        next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
+        next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
     };
 };
-/** Returns a running member's peer URL in the member list, if it listens only with the other scheme. */
 const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
-    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host);
+    const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSettings */ .Xd)(host);
     const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
-    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
-    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url));
+    const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
+    const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_5__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(url));
     return settings === undefined || listed.some(isServed) ? undefined : listed[0];
 };
-/**
- * If the scheme of the members' peer ports was changed by hand and not in the member list, returns what
- * replaces a finding that `change` is down. Otherwise returns {}. One such member, which an interrupted run
- * can leave, still connects to the others, and so is no cause.
- */
 const peerSchemeCause = (observed, change, changes) => {
     const url = listedWithOtherScheme(observed, change);
     if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2)
         return {};
-    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
+    const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
     return {
         kind: 'peer-scheme-differs',
         problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
         next: `write ${scheme}:// again in its listen-peer-urls and initial-advertise-peer-urls, and restart it; once the cluster serves, a deploy with tls changes both the settings and the member list`,
     };
 };
-/** Starting a member that already runs would do nothing, so such a member gets different advice. */
 const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
     ? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
-    : `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
-/**
- * Returns the cluster's quorum, whether it holds now, and findings against restarting `rolling` one at a time
- * or renewing certificates: there is no quorum, another member stays down, or writes would stop without
- * `allow-downtime`.
- */
+    : `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
 const judgeQuorum = (desired, observed, changes, rolling) => {
     const { members, roll, health } = desired;
     const { cluster, hosts, silent = [] } = observed;
-    const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(cluster.members) : members.length;
-    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(voters);
-    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
+    const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_3__/* .countVoters */ .Tu)(cluster.members) : members.length;
+    const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .quorumOf */ .NI)(voters);
+    const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .faultTolerance */ .c8)(voters);
     const down = changes.filter((change) => change.down);
     const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
     const running = rolling.filter(({ host }) => host.service.activeState === 'active');
@@ -3631,19 +3167,19 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
             ...(!held
                 ? down.map((change) => ({
                     kind: 'no-quorum',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
                     down: true,
                     next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
-                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
-                    ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .rejectedSourceCause */ .di)(change.host),
+                    ...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
+                    ...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedSourceCause */ .di)(change.host),
                     ...peerSchemeCause(observed, change, changes),
                 }))
                 : []),
             ...(tolerance > 0 && held && running.some((change) => !change.down)
                 ? waiting.map((change) => ({
                     kind: 'restart-while-member-down',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and no member is restarted while another one is down`,
                     next: 'check its journal and bring it back first',
                     down: true,
@@ -3654,13 +3190,13 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
                     .filter((change) => change.renew.length === 0 || down.length > 1)
                     .map((change) => ({
                     kind: 'renewal-while-member-down',
-                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
+                    about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
                     problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
                     next: 'check its journal and bring it back first',
                     down: true,
                 }))
                 : []),
-            ...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_11__/* .downtimeFindings */ .C)(roll, {
+            ...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_12__/* .downtimeFindings */ .C)(roll, {
                 members: running.map(({ member }) => member.name),
                 voters,
                 cause: 'must be restarted',
@@ -3670,48 +3206,44 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 };
 const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }) => {
     if (tolerance > 0)
-        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
+        return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
     const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`;
-    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
-        `database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
+    return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+        `database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_7__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
-/**
- * Checks the hosts and the cluster. Returns findings that block these changes, and notes on risky storage and
- * on what would block only a later restart.
- */
 const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
     const restarts = changes.some(({ parts }) => parts.size > 0);
     const hosts = changes.map((change) => ({
         change,
         planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
     }));
-    const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
+    const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed);
     return {
         findings: [
-            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
+            ...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkHost */ .RC)(planned))),
             ...(restarts ? cluster : []),
         ],
         notes: [
             ...(restarts
                 ? []
-                : cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
+                : cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_8__/* .describeFinding */ .jb)(finding)}`)),
             ...hosts.flatMap(({ change: { member, host }, planned }) => [
-                ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartNotes */ .Lv)(planned).map((problem) => `${member.name}: ${problem}, which would block a restart of its member`),
-                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member)),
+                ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartNotes */ .Lv)(planned).map((problem) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, `${problem}, which would block a restart of its member`)),
+                ...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_11__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member)),
             ]),
         ],
     };
 };
 const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
     const works = [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.size > 0, 'restart'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renew.length > 0, 'renew'),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(correct.length > 0, 'correct'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(parts.size > 0, 'restart'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(renew.length > 0, 'renew'),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(correct.length > 0, 'correct'),
     ];
     const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
     return {
-        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member),
+        desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, member),
         observed,
         host,
         works: new Set(works),
@@ -3753,12 +3285,10 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 
 
 
-/** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
 const withoutIneffectiveLimit = (asked) => {
     const { stopAfter, ...unlimited } = asked;
     return typeof stopAfter === 'number' && stopAfter >= asked.members.length ? unlimited : asked;
 };
-/** Applies `stop-after` to a rolling restart, unless the run goes on to the releases in `later`. */
 const limitRollout = (desired, observed, wanted, later) => {
     const { stopAfter } = desired;
     const unlimited = { changes: wanted, rollout: undefined, findings: [], warnings: [] };
@@ -3781,17 +3311,11 @@ const limitRollout = (desired, observed, wanted, later) => {
 };
 const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
-/** A stopped member with the requested files has the change, and only needs a start. */
 const needsChange = (change) => change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change));
-/**
- * Members on another minor version come last, so that a stage never completes a minor upgrade. Apart from
- * members that are down, `hosts` decides the rest. The leader must not, or an election would change the plan.
- */
 const inRolloutOrder = ({ release }, pending) => {
     const rank = ({ version, down }) => ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 0 : 2) + (down ? 0 : 1);
     return pending.toSorted((a, b) => rank(a) - rank(b));
 };
-/** Removes a member's restart. A stopped member is still started, with the files that it has. */
 const heldBack = (change) => {
     const { host, parts, override } = change;
     const start = [...parts].filter(([part]) => isStopped(change) && ['process', 'certificate'].includes(part));
@@ -3817,7 +3341,6 @@ const heldOnNewerVersionWarnings = ({ release }, held) => {
     const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
     return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(newer.length > 0 && !release.kept, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
-/** `release` is a stop on the way to a later one, so all members get it. */
 const earlierMinorFindings = ({ release }, wanted) => {
     const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)(wanted.map(({ version }) => version));
     return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(oldest !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(oldest, release.version) < 0, {
@@ -3855,7 +3378,6 @@ const changesAuthToken = (desired, { member, host, parts, override }) => {
         : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
     return (requested ?? 'simple') !== (present ?? 'simple');
 };
-/** The advised run has no `version`, because without `stop-after` it would upgrade every member. */
 const cannotPause = (change) => ({
     kind: 'stage-cannot-pause',
     about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
@@ -3871,7 +3393,6 @@ const DOWNGRADE_CANNOT_PAUSE = {
     advice: { set: { 'stop-after': '' } },
 };
 const refusalOfPause = (findings) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('this change cannot be rolled out in stages', findings);
-/** Refuses `stop-after` for a step that another planner has made, and that no limit applies to. */
 const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) => {
     if (asked.stopAfter === undefined)
         return undefined;
@@ -3884,10 +3405,6 @@ const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) 
         ...lastOldMemberFindings(observed, (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'take-out', 'remove')),
     ]);
 };
-/**
- * etcd raises the cluster version as soon as all listed members run the newer minor version
- * (server/etcdserver/version/monitor.go), so a removal can complete an upgrade too.
- */
 const lastOldMemberFindings = ({ hosts, cluster }, removed) => {
     const listed = hosts.filter(({ member }) => cluster?.members.some(({ name }) => name === member));
     // If the last old member is lost, only the storage version of the others still shows its minor version.
@@ -3919,7 +3436,6 @@ const lastOldMemberFindings = ({ hosts, cluster }, removed) => {
 
 
 
-/** Summarises a change: "upgrade cluster abc from 3.5.16 to 3.5.30: restart 3 of 3 members, ...". */
 const summariseChange = ({ clusterId, changes, rolling, upgrade, saving = 0, later = [], last = [], }) => {
     const cluster = clusterId === undefined || clusterId === '' ? 'the cluster' : `cluster ${clusterId}`;
     const old = [...new Set(upgrade?.from.map(({ version }) => version || 'an unknown version'))];
@@ -3962,7 +3478,6 @@ const summariseChange = ({ clusterId, changes, rolling, upgrade, saving = 0, lat
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/** Checks that a host can bind the addresses at which its member is to listen. */
 
 
 
@@ -3970,15 +3485,10 @@ const summariseChange = ({ clusterId, changes, rolling, upgrade, saving = 0, lat
 
 
 const ipFamily = (address) => (address.includes(':') ? 'ipv6' : 'ipv4');
-/** Returns the IP addresses that these settings bind, except loopback and those that stand for all. */
 const addressesBoundBy = (settings) => {
     const urls = settings.flatMap(({ name, value }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(name.startsWith('listen-'), value));
     return [...new Set((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(urls.join()).map(({ address }) => address))].filter((address) => (0,node_net__WEBPACK_IMPORTED_MODULE_0__.isIP)(address) !== 0 && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .isEveryAddress */ .SW)(address) && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoopbackAddress */ .Ow)(address));
 };
-/**
- * Returns the addresses in these settings that a host cannot bind; none if its addresses are unknown. One at
- * which its member is running counts as there.
- */
 const unbindableAddresses = (host, settings) => {
     if (host.addresses === undefined)
         return [];
@@ -3993,7 +3503,6 @@ const unbindableAddresses = (host, settings) => {
     }
     return addressesBoundBy(settings).filter((address) => !bindable.check(address, ipFamily(address)));
 };
-/** Returns the host's addresses, except loopback and link-local ones. */
 const routableAddresses = ({ addresses = [] }) => addresses.filter((one) => !one.includes('/') && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_4__/* .isLoopbackAddress */ .Ow)(one) && !one.startsWith('fe80:'));
 const unbindableFindings = (member, host, settings) => {
     const missing = unbindableAddresses(host, settings);
@@ -4028,12 +3537,7 @@ const unbindableFindings = (member, host, settings) => {
 
 
 
-/** Warns of each alarm for a plan whose repair must come before the alarm can be cleared. */
 const alarmsAfterRepair = (cluster) => alarmFindings(cluster).map(({ about, problem }) => `the run will stop after the repair: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .subjectName */ .wn)(about)} ${problem}`);
-/**
- * Reports each alarm once, with the members that raised it. None is restarted under an alarm. NOSPACE allows
- * no write that could verify a restart, and with CORRUPT it is unknown whose data is right.
- */
 const alarmFindings = (cluster) => {
     const alarms = cluster?.alarms ?? [];
     return alarms.flatMap((entry) => {
@@ -4117,10 +3621,6 @@ var settings_environment = __webpack_require__(53903);
 
 const CHANGES = ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct'];
 const hasServiceUser = ({ desired }) => desired.layout.serviceUser !== 'root';
-/**
- * Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). A layout change needs no check
- * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
- */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }) => {
     if (works.has('restore') || works.has('cancel-restore') || works.has('rework'))
         return true;
@@ -4185,10 +3685,6 @@ const programsCheck = {
         next: `install the package ${inPackage} there`,
     })),
 };
-/**
- * Without etcdctl a running member would pass for one that is down, and could not give up its leadership. A
- * restore needs it on every host.
- */
 const etcdctlCheck = {
     name: 'etcdctl for an adopted member',
     stops: ['restart', 'restore'],
@@ -4202,14 +3698,12 @@ const etcdctlCheck = {
         ]
         : [],
 };
-/** The lines of this action's unit that keep etcd from starting before some version of systemd. */
 const SYSTEMD_NEEDS = {
     // Before, the start times out at once.
     unit: { line: 'TimeoutStartSec=infinity', since: 229 },
     // Before, the unknown group is skipped, so nearly every system call is forbidden.
     hardening: { line: 'SystemCallFilter=@system-service', since: 239 },
 };
-/** Checks that systemd can run this action's unit. A member that has run with a line may keep it. */
 const systemdVersionCheck = {
     name: "systemd's version",
     stops: ['bootstrap', 'restart'],
@@ -4234,12 +3728,7 @@ const systemdVersionCheck = {
         });
     },
 };
-/** The first systemd that knows UnsetEnvironment=. */
 const UNSET_SINCE = 235;
-/**
- * Checks that `etcd-args` can replace a setting that another tool gives as a variable. etcd rejects having
- * both, so the drop-in unsets the variable.
- */
 const unsetCheck = {
     name: 'systemd can unset a variable',
     stops: ['restart'],
@@ -4255,7 +3744,6 @@ const unsetCheck = {
         }));
     },
 };
-/** Checks that etcd 3.4 gets the variable without which it exits on arm64. This action's unit lacks it. */
 const arm64Check = {
     name: 'etcd 3.4 on arm64',
     stops: ['bootstrap'],
@@ -4268,11 +3756,6 @@ const arm64Check = {
         next: 'set version to a release of 3.5 or later, or use an amd64 host',
     }),
 };
-/**
- * Checks that the service user can enter every directory on the path to its files. Existing directories keep
- * their mode, because others use them too. Another tool's unit may have its own way to reach that tool's
- * files.
- */
 const closedFoldersCheck = {
     name: 'the service user reaches its files',
     stops: ['bootstrap', 'restart', 'install'],
@@ -4290,13 +3773,7 @@ const closedFoldersCheck = {
         }));
     },
 };
-/** Checks whether the member runs from `bin-dir`, which shows that the host's policy allows it. */
 const runsFromBinDir = ({ layout }, { process, binaries }) => !layout.adopted && process !== undefined && process.exeSha256 === binaries.etcd?.sha256;
-/**
- * The SELinux types of directories from which systemd starts no service. Red Hat's policy lets systemd enter
- * a service's domain from bin_t and usr_t. Any other type may come from the host's own policy, and is
- * accepted.
- */
 const NOT_FOR_PROGRAMS = new Set([
     'admin_home_t',
     'default_t',
@@ -4322,10 +3799,6 @@ const selinuxCheck = {
         });
     },
 };
-/**
- * Checks that a rule of fapolicyd allows `bin-dir`. Trusting a file cannot help, because each release is
- * first run in a directory with a new name. A restore creates that directory inside the nearest existing one.
- */
 const fapolicydCheck = {
     name: 'fapolicyd',
     stops: ['install', 'restore'],
@@ -4388,10 +3861,6 @@ var space = __webpack_require__(51075);
 
 
 
-/**
- * Checks that the unit's `User=` and `Group=` exist (systemd.exec(5)), and that no other user has the same
- * UID. A login shell is not needed.
- */
 const accountCheck = {
     name: 'service user and group',
     stops: ['bootstrap', 'restart', 'start', 'renew', 'correct'],
@@ -4404,9 +3873,9 @@ const accountCheck = {
             return (0,findings/* when */.z)(!works.has('bootstrap'), missingUserFinding(user, dataDir));
         if (host.account === undefined || layout.adopted)
             return [];
-        const { uid, nameOfUid, groupExists } = host.account;
+        const { uid, nameOfUid, groupExists, isUnfinished } = host.account;
         return [
-            ...(0,findings/* when */.z)(!groupExists, {
+            ...(0,findings/* when */.z)(!groupExists && !(isUnfinished && works.has('bootstrap')), {
                 kind: 'group-missing',
                 problem: `there is a user ${user}, but no group ${user}, which the unit also needs: systemd would not start it`,
                 next: `run ${(0,advised_command/* shell */.vf) `groupadd --system ${user}`} there, or choose another service-user`,
@@ -4428,7 +3897,6 @@ const missingUserFinding = (user, dataDir) => ({
     problem: `there is no user ${user} any more, so its member cannot start`,
     next: `create it again with the UID that owns ${dataDir} (${(0,advised_command/* shell */.vf) `stat -c %u ${dataDir}`}): ${(0,advised_command/* shell */.vf) `useradd --system --user-group --uid ID ${user}`}`,
 });
-/** Reports databases near the requested quota, which would fail a rolling restart's health check. */
 const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({ member, dbSize = 0 }) => {
     const quota = (0,flags/* databaseQuota */.Sg)(desired, member);
     return (0,findings/* when */.z)((0,sizes/* isNearQuota */.Bw)(dbSize, quota), {
@@ -4439,10 +3907,6 @@ const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({
     });
 });
 const CLOCK_ADVICE = 'synchronise both clocks (NTP)';
-/**
- * Compares the host's clock with the runner's, which dates certificates, and with those of the other hosts,
- * which verify them. The error of the measurement is allowed for.
- */
 const clockCheck = {
     name: 'clock',
     stops: ['bootstrap', 'restart', 'install', 'renew'],
@@ -4465,10 +3929,6 @@ const clockCheck = {
     },
 };
 const clockDiffersFromRunner = ({ clockSkewMs, clockErrorMs }) => Math.abs(clockSkewMs) - clockErrorMs > clock/* MAX_SKEW_MS */.j7;
-/**
- * The host is not compared with hosts whose clocks differ from the runner's, because those have their own
- * finding.
- */
 const hostSkewFindings = (host, hosts) => {
     const behind = hosts.find((other) => !clockDiffersFromRunner(other) && !(0,clock/* clocksAgree */.G$)(host, other) && host.clockSkewMs > other.clockSkewMs);
     if (behind === undefined)
@@ -4499,7 +3959,6 @@ const architectureCheck = {
         next: 'use an amd64, arm64, ppc64le or s390x host',
     }),
 };
-/** systemd neither starts nor enables a masked unit. */
 const maskedUnitCheck = {
     name: 'masked unit',
     stops: ['bootstrap', 'restart', 'start', 'correct'],
@@ -4518,10 +3977,6 @@ const isSupportedArchitecture = (name) => {
         return false;
     }
 };
-/**
- * Checks that only root can write to the directories in which root works, and to their parents. Another user
- * could redirect root's changes with a symbolic link. etcd owns its data directories, but not their parents.
- */
 const privatePathsCheck = {
     name: 'only root can write to parent directories',
     stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
@@ -4535,7 +3990,6 @@ const privatePathsCheck = {
         return [...new Map(relevant.map((fact) => [fact.path, fact])).values()].map((fact) => unsafeDirectoryFinding(desired, fact));
     },
 };
-/** The directories that a backup uses: it runs etcd's tools, and writes below `snapshot-dir`. */
 const BACKUP_DIRECTORIES = new Set(['bin', 'snapshot']);
 const unsafeDirectoryFinding = (desired, fact) => {
     const { of, path, how } = fact;
@@ -4547,7 +4001,6 @@ const unsafeDirectoryFinding = (desired, fact) => {
         next: unsafeDirectoryAdvice(fact, input),
     };
 };
-/** Following this advice never keeps a running member from reading its certificates. */
 const unsafeDirectoryAdvice = ({ path, how, isEtcds }, input) => {
     if (isEtcds)
         return `leave that directory to etcd, and put ${input} outside of it`;
@@ -4556,9 +4009,7 @@ const unsafeDirectoryAdvice = ({ path, how, isEtcds }, input) => {
     // chmod comes first, so that the former owner never loses access.
     return `make it writable only by root: ${(0,advised_command/* shell */.vf) `chmod a+x,go-w ${path} && chown root ${path}`}`;
 };
-/** Checks whether a mode such as `drwxrwxrwt` marks a directory that all users share. */
 const hasStickyBit = (how) => /^d\S{8}[tT]/.test(how);
-/** The name of each directory in messages, and its path if an input sets one. */
 const DIRECTORY_NAMES = {
     bin: ({ layout }) => ['bin-dir', layout.binDir],
     ca: ({ layout }) => ['ca-dir', layout.caDir],
@@ -4568,10 +4019,6 @@ const DIRECTORY_NAMES = {
     state: () => ["the action's state directory", ''],
     snapshot: ({ snapshot }) => ['snapshot-dir', snapshot.dir],
 };
-/**
- * Checks that the CA file gets no other CAs if Kubernetes reads it too, as it does with kubeasz in the
- * default `ca-dir`. A second CA is as bad as another one: its controller manager accepts only one there.
- */
 const sharedCaFileCheck = {
     name: 'CA file of Kubernetes',
     stops: ['bootstrap', 'restart'],
@@ -4587,7 +4034,6 @@ const sharedCaFileCheck = {
         });
     },
 };
-/** All checks of a host, for every operation. */
 const CHECKS = [
     systemdCheck,
     architectureCheck,
@@ -4605,7 +4051,6 @@ const CHECKS = [
     environment/* settingsCheck */.O0,
 ];
 const checkHost = (planned) => CHECKS.filter(({ stops }) => stops.some((work) => planned.works.has(work))).flatMap(({ find }) => find(planned));
-/** Reports what keeps a member's host from moving or rewriting its data. */
 const reworkFindings = (desired, observed, member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
     desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
     observed,
@@ -4618,7 +4063,6 @@ const restartFindings = (desired, observed) => [
     // Under the alarm, only its own advice can be followed.
     ...((0,database/* isFull */.uq)(observed) ? [] : quotaFindings(desired, observed.cluster)),
 ];
-/** Returns the problems that do not block the planned work, but would block a later restart of the member. */
 const restartNotes = (planned) => {
     const stopping = checkHost(planned).map(({ problem }) => problem);
     return checkHost({ ...planned, works: new Set(['restart']) })
@@ -4641,10 +4085,6 @@ const restartNotes = (planned) => {
 
 
 
-/**
- * Refuses a plan that creates a cluster or removes a member if `hosts` has empty items. Each may stand for a
- * host whose address did not arrive, so the cluster would be smaller than intended.
- */
 const blockEmptyHosts = (plan, { emptyHosts }) => {
     if (emptyHosts === undefined || plan.kind === 'blocked')
         return plan;
@@ -4693,7 +4133,7 @@ const describeMembershipEffect = (stages) => {
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(70640);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98872);
 
 
@@ -4705,11 +4145,6 @@ const describeMembershipEffect = (stages) => {
 
 
 
-/**
- * Reports what a restart cannot fix: missing data, another name, directory, peer URL or user than requested,
- * or a conflicting etcd on the host. If the member list is known (`listed`), the flag for the peer URL is not
- * checked, because the list decides.
- */
 const memberIdentityFindings = (desired, member, host, listed) => [
     ...lostDataFindings(desired, member, host),
     ...identityFlagFindings(desired, member, host, listed),
@@ -4740,7 +4175,6 @@ const lostDataFindings = (desired, member, host) => {
         next: lost,
     });
 };
-/** The peer URL is not checked if the member list is known (`listed`) or the member listens at that URL. */
 const identityFlagFindings = (desired, member, host, listed) => {
     const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host)?.configFile;
     // The name and directories are unknown then, so any advice on them could be wrong.
@@ -4762,10 +4196,6 @@ const identityFlagFindings = (desired, member, host, listed) => {
         ...(IDENTITY_FLAGS[flag].next === adviceToMoveOrKeep && { advice: { set: { 'move-data': 'true' } } }),
     }));
 };
-/**
- * The advertised URL is not reliable: etcd ignores that flag once it has data, and a member that moved keeps
- * the old value.
- */
 const listensAtPeerUrl = (member, host) => {
     const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .serviceSettings */ .xw)(host);
     return settings !== undefined && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .listensForPeersOf */ .OJ)(settings, member);
@@ -4786,7 +4216,6 @@ const changedIdentityFlags = (desired, member, host) => {
 };
 const PEER_URL = 'initial-advertise-peer-urls';
 const adviceToMoveOrKeep = (desired, host) => `${(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnMoved */ .Vb)(desired, host)}; or set move-data to true to have it moved`;
-/** The flags that a restart cannot simply change, each with its input and the advice to give. */
 const IDENTITY_FLAGS = {
     name: {
         input: 'name= in hosts',
@@ -4812,13 +4241,6 @@ const serviceUserFindings = ({ layout }, { service, dataDir }) => {
         advice: { set: { 'service-user': user } },
     });
 };
-/**
- * Reports a host's data that is not from the running cluster, and so must not be started. Members that lost
- * their disks may have bootstrapped a new cluster with the old IDs, which depend only on URLs and the token.
- * Raft would not notice that an old member's entries differ. Such data is recognized by a member list entry
- * without a client URL or, for a stopped member, by a missing entry, another cluster ID, or a raft snapshot
- * ahead of the cluster. File times are not reliable, because disks are copied and restored.
- */
 const foreignDataFindings = ({ layout, members }, member, host, cluster) => {
     if (cluster === undefined || !host.hasMemberData)
         return [];
@@ -4870,17 +4292,12 @@ const newerMinorVersions = ({ binaries }, { statuses = [] }) => {
         : statuses.flatMap(({ version }) => (version !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .compareMinors */ .I2)(version, own) > 0 ? [version] : []));
 };
 const keepDataAdvice = (dataDir) => `keep ${dataDir} as it is: it may be the only copy of what was written, and this action will not start etcd on it`;
-/**
- * Checks whether the host's raft snapshot is ahead of the cluster. It is then from another cluster, because a
- * cluster never loses committed entries.
- */
 const isAheadOfCluster = ({ raftSnapshot }, cluster) => {
     const raft = highestRaftPosition(cluster);
     return (raft !== undefined &&
         raftSnapshot !== undefined &&
         (BigInt(raftSnapshot.term) > raft.term || BigInt(raftSnapshot.index) > raft.index));
 };
-/** Returns the highest term and index that any member reports; undefined if none does. */
 const highestRaftPosition = ({ statuses = [] }) => {
     const seen = statuses.flatMap(({ raft }) => (raft === undefined ? [] : [raft]));
     const most = (values) => values.reduce((most, value) => (value > most ? value : most));
@@ -4938,11 +4355,6 @@ const describeRaftPosition = (cluster) => {
 
 
 
-/**
- * Checks whether the member's peer key or certificate is missing, broken, out of date on all clocks, or
- * trusted or admitted by no member, or its server certificate has expired. etcd reads the files at each
- * handshake (client/pkg/transport/listener.go), so replacing them then does no harm. False in doubt.
- */
 const isCutOff = (host, hosts, now) => {
     const { handshake, pairRefused } = host;
     const { peerCertificate: certificate, peerKey: key } = host.files;
@@ -4969,17 +4381,11 @@ const isCutOff = (host, hosts, now) => {
     const known = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
     return known && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U)(other)));
 };
-/** Returns the source addresses that peers have rejected, and that the member's certificate still lacks. */
 const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
     const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
     return (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_4__/* .splitSansByKind */ .DS)(rejectedFrom).ips.filter((address) => !ips.includes(address));
 };
-/** Returns the time that the host's clock shows when the runner's shows `now`. */
 const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
-/**
- * Returns the running peers to which this member has no outgoing connection; none if it does not report its
- * connections.
- */
 const unreachedPeers = (desired, observed, member) => {
     const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
     if (peers === undefined || observed.cluster === undefined)
@@ -4992,7 +4398,6 @@ const unreachedPeers = (desired, observed, member) => {
         return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id);
     });
 };
-/** Returns the variable, if any, that sends the member's connections to one of `others` through a proxy. */
 const peerProxyVariable = (observed, member, others) => {
     const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
     const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) ?? [];
@@ -5001,10 +4406,6 @@ const peerProxyVariable = (observed, member, others) => {
         return (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .proxyFor */ .iJ)(variables, { address: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_12__/* .peerAddressOf */ .uN)({ peerUrl }), port }) ?? [];
     })[0];
 };
-/**
- * Returns a reason to restart a member that has a proxy variable for peers that it does not reach. The
- * restart unsets the variable, so there is no reason with `keep-proxy`.
- */
 const proxyReasons = (desired, observed, member) => {
     if (desired.etcd.keepProxy)
         return [];
@@ -5014,17 +4415,12 @@ const proxyReasons = (desired, observed, member) => {
         ? []
         : [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`];
 };
-/**
- * Returns which connections a restart of the member repairs: `all` if it still listens at an old address, its
- * `own` outgoing ones if a proxy blocks them, otherwise undefined.
- */
 const linksMendedBy = (desired, observed, member) => {
     const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member));
     if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
         return 'all';
     return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined;
 };
-/** Returns no warning if the member is restarted because of the proxy (see `proxyReasons`). */
 const proxyWarnings = (desired, observed, member) => {
     if (proxyReasons(desired, observed, member).length > 0)
         return [];
@@ -5038,11 +4434,6 @@ const proxyWarnings = (desired, observed, member) => {
         `${member.name} runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}: connections to its peers are made through that proxy; ${then}`,
     ];
 };
-/**
- * Reports members without a connection to a running peer: they could lose the leader during a restart.
- * `mended` are members whose restart repairs their connections: one direction is enough for them, and two of
- * them need none. `refused` are members whose rejected certificate is replaced first: they are not checked.
- */
 const linkFindings = (desired, observed, mended, refused = []) => {
     const uncovered = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name })).length > 0, name));
     const cut = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
@@ -5070,10 +4461,6 @@ const linkFindings = (desired, observed, mended, refused = []) => {
         };
     });
 };
-/**
- * If peers reject the member's source address, returns the kind, problem and advice that say so, to replace
- * those of a more general finding. Otherwise returns an empty object.
- */
 const rejectedSourceCause = (host) => {
     const from = uncoveredSourceAddresses(host).join(', ');
     return from === ''
@@ -5098,10 +4485,6 @@ const namesWithCommas = (members) => members.map(({ name }) => name).join(', ');
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
-/**
- * Returns a clause to append to the advice on a full disk, if data that was set aside is on the same disk as
- * the directory `full`; otherwise an empty string.
- */
 const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
     const directoryOf = (path) => (path.startsWith(`${layout.dataDir}/`) ? dataDir : walDir);
     const paths = oldData.filter((path) => directoryOf(path)?.mount?.device === full?.mount?.device);
@@ -5125,41 +4508,28 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 /* harmony export */ });
 /* unused harmony export spaceNeeds */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14790);
-/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95064);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14790);
+/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95064);
+
 
 
 
 
 
 const MIB = 1024 * 1024;
-/** Three binaries of up to 80 MiB, and their archive of up to 30 MiB. An upgrade keeps the old ones too. */
 const RELEASE_BYTES = 200 * MIB;
-/** An upgrade over several releases keeps only the last two (the stage `prune`). */
 const MAX_RELEASES = 2;
-/** The minimum for a small cluster: two preallocated log segments of 64 MB, the database, and snapshots. */
 const NEW_DATA_BYTES = 512 * MIB;
-/** The log keeps five segments of 64 MB by default. */
 const NEW_LOG_BYTES = 320 * MIB;
-/**
- * etcd extends the last log segment to 64 MB at each start, and preallocates the next. It exits if either
- * fails (server/storage/wal/wal.go SegmentSizeBytes, ReadAll with fileutil.ZeroToEnd, file_pipeline.go).
- */
 const LOG_AT_START = 128 * MIB;
-/**
- * The database grows by 16 MiB at a time (bbolt db.go AllocSize). A snapshot of the store is written every
- * `snapshot-count` entries.
- */
 const DATA_AT_START = 64 * MIB;
-/** Certificates, units and small scratch files. */
 const SMALL_FILES_BYTES = MIB;
-/** A key and a certificate, each written beside the one that it replaces. */
 const PAIR_BYTES = 64 * 1024;
 const FEW_FILES = 16;
 const START_REASON = 'at each start etcd allocates two segments of its log, 64 MB each, before it serves';
-/** Returns each directory that the planned work writes to, with the bytes and inodes that it needs. */
 const spaceNeeds = (planned) => {
     const { desired, host, works, snapshotOf, rolls = 1 } = planned;
     const { layout, snapshot } = desired;
@@ -5199,7 +4569,6 @@ const dataAndLogBytes = ({ host, works }) => {
     // NEW_DATA_BYTES includes the log, unless that has its own directory.
     return { data: NEW_DATA_BYTES, log: host.walDir === undefined ? 0 : NEW_LOG_BYTES };
 };
-/** Checks that directories are writable, and that each file system has enough bytes and inodes. */
 const spaceCheck = {
     name: 'space',
     stops: ['bootstrap', 'restart', 'start', 'install', 'renew', 'correct', 'backup', 'rework'],
@@ -5209,7 +4578,7 @@ const spaceCheck = {
         return [
             ...places.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
             ...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
-                const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
+                const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
                 return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
             }),
         ].map((finding) => ({ ...finding, ...down }));
@@ -5231,7 +4600,6 @@ const unwritableFinding = ({ layout, snapshot }, { path }) => {
         next: `mount its file system read-write${input ? `, or choose another ${input}` : ''}`,
     };
 };
-/** Groups needs by file system, and drops empty ones. An unknown file system counts as a separate one. */
 const byFileSystem = (places) => {
     const groups = new Map();
     for (const place of places) {
@@ -5284,36 +4652,28 @@ const bytesOrInodesFindings = ({ paths, bytes, inodes, why, free }) => {
 const formatAmounts = (left, needed) => needed < MIB
     ? [`${left} bytes`, `${needed} bytes`]
     : [`${Math.floor(left / MIB)} MiB`, `${Math.ceil(needed / MIB)} MiB`];
-/** Joins two or more paths: "a, b and c". */
 const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(-1) ?? ''}`;
-/** Checks that `bin-dir` is not mounted noexec. Our scripts come over SSH, and need no such directory. */
 const noexecCheck = {
     name: 'bin-dir can be executed from',
     stops: ['bootstrap', 'restart', 'start', 'install'],
-    find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
+    find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(binDir.mount?.noexec, {
         kind: 'noexec',
         problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
         next: `mount it without noexec, now (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
     }),
 };
-/**
- * Checks that the data disks in /etc/fstab are mounted. A later mount would hide the new data, and bring back
- * the old.
- */
 const mountCheck = {
     name: 'disks are mounted',
     stops: ['bootstrap', 'start'],
-    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_1__/* .unmountedDataDisk */ .r)(point, "the member's data")),
+    find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_3__/* .unmountedDataDisk */ .r)(point, "the member's data")),
 };
-/** Checks that a snapshot goes to the disk that is meant for it. A later mount would hide it. */
 const snapshotMountCheck = {
     name: 'the disk for snapshots is mounted',
     stops: spaceCheck.stops,
-    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_1__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
+    find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_3__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
-/** Returns notes on data that is kept in memory or on a network file system. Neither blocks a plan. */
 const storageNotes = (host, { dataDir, walDir }) => [
     { path: dataDir, mount: host.dataDir.mount },
     { path: walDir, mount: host.walDir?.mount },
@@ -5322,11 +4682,11 @@ const storageNotes = (host, { dataDir, walDir }) => [
         return [];
     if (IN_MEMORY.test(mount.type))
         return [
-            `${host.member}: ${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`,
+            (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`),
         ];
     return OVER_NETWORK.test(mount.type)
         ? [
-            `${host.member}: ${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`,
+            (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`),
         ]
         : [];
 });
@@ -5353,10 +4713,6 @@ const surplusFinding = (desired, observed, row) => ({
     next: 'add its host to hosts to keep it; to remove it, add its host with leave at the end of the line, or, if that host is permanently lost, set prune to true',
     ...((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_1__/* .remedyAtOldPort */ .Wd)(desired, row) ?? remedyWithoutData(observed, row)),
 });
-/**
- * Advises `prune` for a listed member that has never started, or is down and has no data on the host with its
- * name. Returns undefined for any other, whose line in `hosts` may be missing by mistake.
- */
 const remedyWithoutData = (observed, row) => {
     const advice = { set: { prune: 'true' } };
     if (row.name === '') {
@@ -5389,13 +4745,11 @@ const isUp = ({ cluster, hosts }, { id, name }) => cluster?.statuses?.some(({ me
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 
-/** Reports a mount point of /etc/fstab that is not mounted. `more` continues the sentence with the advice. */
 const unmountedDisk = (point, more) => ({
     kind: 'disk-not-mounted',
     problem: `${point} is listed in /etc/fstab, but is not mounted`,
     next: `mount it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount ${point}`}) and run again${more}`,
 });
-/** Like `unmountedDisk`, for a disk that may hold the data that `data` names. */
 const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may be on it; if that disk is gone, correct /etc/fstab`);
 
 
@@ -5459,11 +4813,6 @@ const unmountedDataDisk = (point, data) => unmountedDisk(point, `: ${data} may b
 
 const REFUSED = 'no snapshot can be taken';
 const PURPOSE = 'take a snapshot';
-/**
- * Plans a snapshot on a healthy follower, else on the leader, and the deletions of `remove-old-data`. Neither
- * a member that is down nor NOSPACE blocks it. If the members' data differs, it uses the majority's, and is
- * blocked without one.
- */
 const planBackup = (desired, observed) => {
     const { cluster } = observed;
     const agreeing = cluster && agreeingMajority(cluster);
@@ -5519,11 +4868,6 @@ const planBackup = (desired, observed) => {
         ...(warnings.length > 0 && { warnings }),
     };
 };
-/**
- * Returns the members that agree with each other in a diverged cluster, if they are more than half of its
- * voters. Returns undefined if another member may have writes that they lack, as when most members have lost
- * their disks and started anew.
- */
 const agreeingMajority = (cluster) => {
     const { divergence, statuses = [] } = cluster;
     const majority = divergence?.sides.find(({ members }) => 2 * members.length > (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .countVoters */ .Tu)(cluster.members))?.members;
@@ -5547,12 +4891,7 @@ const divergenceWarnings = ({ divergence }, agreeing) => {
         `${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED */ .TL}: ${(0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .describeDivergence */ .SB)(divergence)}; the backup skips ${outvoted.join(', ')} and has the data of the majority, and no older snapshot is deleted until the members agree; see docs/troubleshooting.md, "The members hold different data"`,
     ];
 };
-/** Warns if a restore will need another release than the one that the cluster runs. */
 const restoreReleaseWarnings = (version) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .when */ .z)(!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .canBumpRevision */ .qK)(version), `restore cannot use etcd ${version}, whose tools cannot raise the revision: restoring this snapshot will need etcd ${_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .BUMPS_SINCE */ .pL[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version)]} or later`);
-/**
- * Returns the voters that see a leader. A learner serves no snapshot
- * (server/etcdserver/api/v3rpc/interceptor.go).
- */
 const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((member) => {
     const host = hosts.find((one) => one.member === member.name);
     const status = cluster.statuses?.find((one) => one.member === member.name);
@@ -5562,10 +4901,6 @@ const snapshotSources = ({ members }, { hosts }, cluster) => members.flatMap((me
         ? []
         : [{ member, host, status, leads: status.isLeader }];
 });
-/**
- * Returns the refusal of an operation that no member can serve, with findings on who rejects our certificate
- * and who is down. Its summary is `ifDenied` if any member rejects it, else `ifDown`.
- */
 const refusalWithoutSource = ({ members }, observed, { purpose, ifDenied, ifDown }) => {
     const denied = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose);
     const down = members.flatMap(({ name }) => (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .deniesAccess */ .$l)(observed, name) ? [] : downFinding(observed, name));
@@ -5587,10 +4922,6 @@ const downFinding = ({ hosts, silent = [] }, name) => {
         down: state !== undefined,
     };
 };
-/**
- * Reports what blocks a snapshot on any host: members of several clusters, the alarm CORRUPT, and
- * authentication that rejects us. `purpose` names the work in that last message.
- */
 const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
     ...(cluster.elsewhere ?? []).map(({ member, clusterId }) => ({
         kind: 'several-clusters',
@@ -5601,7 +4932,6 @@ const snapshotClusterFindings = (observed, cluster, purpose = PURPOSE) => [
     ...(0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_6__/* .alarmFindings */ .u)({ ...cluster, alarms: cluster.alarms?.filter(({ alarm }) => alarm === 'CORRUPT') ?? [] }),
     ...(0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_7__/* .authenticationFindings */ .NJ)(observed, purpose),
 ];
-/** Checks whether a release is known to send a snapshot of a deleted database file. */
 const sendsDeletedDatabase = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .isDowngrade */ .qk)([(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_21__/* .minorOf */ .Hs)(version) === '3.6' ? '3.6.15' : '3.5.30'], version);
 const snapshotHostFindings = (desired, observed, { member, host, status: { dbSize = 0, version } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_20__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_11__/* .aboutMembers */ .zp)(member.name), [
     ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['backup']), snapshotOf: dbSize }),
@@ -5610,7 +4940,6 @@ const snapshotHostFindings = (desired, observed, { member, host, status: { dbSiz
         : []),
     ...(0,_release_upgrade_js__WEBPACK_IMPORTED_MODULE_12__/* .snapshotToolFindings */ .Z6)({ ...desired, release: { ...desired.release, kept: true } }, { host, version }, `run deploy with version ${version}, which installs it`),
 ]);
-/** Neither an alarm reported here nor a member that is down or silent blocks a backup. */
 const backupWarnings = ({ hosts, silent = [] }, { alarms = [], statuses = [] }) => [
     ...hosts
         .filter(({ member, service }) => service.activeState !== 'active' && !silent.some((one) => one.member === member))
@@ -5631,23 +4960,20 @@ const backupWarnings = ({ hosts, silent = [] }, { alarms = [], statuses = [] }) 
 /* harmony export */   P: function() { return /* binding */ planOldDataRemoval; }
 /* harmony export */ });
 /* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49024);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
 
 
 
 
 
-/**
- * Returns the set-aside data to restore from, and the other members' copies. Of the copies set aside together
- * with `folder`, it chooses the one with the highest raft index. `member` limits the search to one host.
- * Throws Failure if no copy is readable, or if `folder` fits several clusters.
- */
+
 const chooseOldData = (found, { folder, member }) => {
     const refuse = (why, next) => {
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: `cannot restore from ${folder}`, why, next });
+        throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot restore from ${folder}`, why, next });
     };
     const listed = member === undefined ? found : found.filter((one) => one.member === member);
     const named = listed.filter(({ name, path }) => folder === name || folder === path);
@@ -5664,10 +4990,6 @@ const chooseOldData = (found, { folder, member }) => {
         ? { chosen, others }
         : refuse('it has only a WAL, or its database cannot be read', 'use other data or a snapshot');
 };
-/**
- * Returns why no set-aside data may be deleted now, such as a member that is down or an unfinished change;
- * undefined if it may. In such a state, old data may be the only right copy.
- */
 const whyOldDataMustStay = ({ hosts, cluster, source, oldData }) => {
     const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed);
     if (unfinished)
@@ -5682,7 +5004,6 @@ const whyOldDataMustStay = ({ hosts, cluster, source, oldData }) => {
     const isAlone = cluster?.members.length === 1;
     return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared';
 };
-/** Plans `remove-old-data`: the deletions on each host, and warnings about what is old enough and stays. */
 const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
     if (maxAgeMs === undefined || observed.oldData === undefined)
         return { removals: [], warnings: [] };
@@ -5693,13 +5014,13 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
         return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] };
     const removals = Object.entries(services).flatMap(([member, serviceName]) => {
         const own = expired.filter((one) => one.member === member && !one.isShared);
-        const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_3__/* .inMebibytes */ .Ko)(own.reduce((sum, one) => sum + one.size, 0));
-        const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(own.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(maxAgeMs)} ago`;
+        const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(own.reduce((sum, one) => sum + one.size, 0));
+        const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(own.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(maxAgeMs)} ago`;
         return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason };
     });
     const warnings = expired
         .filter(({ isShared }) => isShared)
-        .map(({ member, path }) => `${member}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`);
+        .map(({ member, path }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .visibleLine */ .P8)(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`));
     return { removals, warnings };
 };
 
@@ -5733,7 +5054,6 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 
 
 
-/** Compares the CA, certificate and key of a member with the inputs. */
 const certificateDifferences = (desired, member, host, now) => [
     ...caDifferences(desired, host.files.ca),
     ...leafDifferences(desired, member, host, now),
@@ -5776,11 +5096,6 @@ const leafDifferences = ({ members, certificates, layout }, member, { files: { c
         renewBeforeMs: certificates.renewBeforeMs,
     }).map((reason) => ({ aspect: 'certificate', detail: `${path} ${reason}` }));
 };
-/**
- * Returns a difference if etcd exited over its key, aborts handshakes, or serves another certificate than the
- * one on disk. etcd reads that file at each handshake (client/pkg/transport/listener.go), so the key does not
- * fit or another server answers. A new key and certificate fix the first and expose the second.
- */
 const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { files, handshake, service, pairRefused }) => {
     if (pairRefused !== undefined) {
         return [
@@ -5835,10 +5150,6 @@ const privateDirectoryDifferences = (path, directory, owner) => {
         }),
     ];
 };
-/**
- * Compares the running process with the files on the host, which may have changed since it started. A stopped
- * service is a difference too, except during a bootstrap.
- */
 const processDifferences = (desired, host, asked) => {
     const { process, service } = host;
     const { release, layout } = desired;
@@ -5866,13 +5177,7 @@ const processDifferences = (desired, host, asked) => {
     ];
 };
 const unitNeedsRestart = ({ unit }) => unit.some(({ needsNoRestart }) => needsNoRestart === undefined);
-/** etcdutl was split off etcdctl in 3.5.0 (etcd CHANGELOG-3.5); releases before it have none. */
 const FIRST_WITH_ETCDUTL = { major: 3, minor: 5, patch: 0 };
-/**
- * Compares the binaries in `bin-dir` with the requested release, unless the present one is kept. The
- * differences have the aspect `tools` or, if etcd itself differs, `release`: the binaries are switched
- * together.
- */
 const releaseDifferences = ({ release, layout }, host) => {
     if (release.kept === true)
         return [];
@@ -5896,9 +5201,6 @@ const releaseDifferences = ({ release, layout }, host) => {
         });
     });
 };
-/**
- * The remedy for each aspect, by the member's phase. An aspect that is not listed is ignored in that phase.
- */
 const REMEDIES = {
     starting: {
         user: 'start',
@@ -5938,10 +5240,6 @@ const REMEDIES = {
         process: 'restart',
     },
 };
-/**
- * Returns the differences between a member's files and process and the inputs that matter in `phase`, each
- * with what removes it, such as a restart.
- */
 const differencesOf = (desired, member, host, { phase, unit: wanted, now, served }) => {
     const isBootstrap = phase !== 'cluster';
     const unit = (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitDifferences */ .$n)(desired.layout, host, wanted, { isBootstrap });
@@ -5969,7 +5267,10 @@ const differencesOf = (desired, member, host, { phase, unit: wanted, now, served
         ];
     });
 };
-const userDifferences = ({ layout: { serviceUser } }, { userExists }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(serviceUser !== 'root' && !userExists, { aspect: 'user', detail: `there is no user ${serviceUser}` });
+const userDifferences = ({ layout: { serviceUser } }, { userExists, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(serviceUser !== 'root' && (!userExists || account?.isUnfinished === true), {
+    aspect: 'user',
+    detail: userExists ? `the user ${serviceUser} has no group yet` : `there is no user ${serviceUser}`,
+});
 const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(unitFileState !== 'enabled', {
     aspect: 'boot',
     detail: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${unitFileState || 'not there'}, not enabled`,
@@ -6000,15 +5301,9 @@ const unitChange = ({ layout }, { member, service }, after) => ({
     after: sha256(after),
     diff: diffLines(service.unit?.text ?? '', after),
 });
-/** Equal lines shown around each change. */
 const CONTEXT = 2;
-/** Beyond this many pairs of lines, the texts are shown one after the other. No real unit is that long. */
 const MAX_PAIRS = 1_000_000;
 const MAX_LINES = 200;
-/**
- * Compares two units line by line, cut off after `MAX_LINES`. `-` marks old lines, `+` new ones, and `...`
- * omitted equal ones. Possible secrets are hidden (etcd/settings/hidden.ts).
- */
 const diffLines = (before, after) => {
     if (before === after)
         return [];
@@ -6024,12 +5319,10 @@ const diffLines = (before, after) => {
         : shown;
 };
 const splitLines = (text) => text === '' ? [] : text.replace(/\n$/, '').split('\n');
-/** Returns the lines of a unit twice: as they are, to compare, and with possible secrets hidden, to show. */
 const splitAndRedactUnit = (text) => {
     const lines = splitLines(text);
     return { lines, shown: (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__/* .redactUnitLines */ .x)(lines) };
 };
-/** Marks each line as removed, added or equal. Above `MAX_PAIRS` pairs of lines, none counts as equal. */
 const markLines = ({ lines: old, shown: oldShown }, { lines: young, shown: youngShown }) => {
     if (old.length * young.length > MAX_PAIRS) {
         return [...oldShown.map((line) => `-${line}`), ...youngShown.map((line) => `+${line}`)];
@@ -6058,7 +5351,6 @@ const markLines = ({ lines: old, shown: oldShown }, { lines: young, shown: young
     }
     return marks;
 };
-/** Returns the SHA-256 of a text, in lower-case hex. */
 const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(text).digest('hex');
 
 
@@ -6078,7 +5370,6 @@ const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)
 
 
 
-/** Refuses an outage that costs the cluster its quorum, unless `allow-downtime` is set. */
 const downtimeFindings = ({ allowDowntime }, { members, voters, cause, effect = 'stops writes' }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .when */ .z)(members.length > 0 && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .faultTolerance */ .c8)(voters) === 0 && !allowDowntime, {
     kind: 'downtime-not-allowed',
     about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(...members),
@@ -6113,9 +5404,7 @@ var unfinished_restore = __webpack_require__(87514);
 
 
 
-/** Work that a timer on its host rolls back unless a run confirms it. */
 const TIMED_WORK = ['data-move', 'member-change', 'authentication-switch'];
-/** Finding kinds are public, and `restore` and `destroy` were released with the second spelling. */
 const unconfirmedKind = (operation) => operation !== 'restore' && operation !== 'destroy' ? 'unconfirmed-change' : 'change-unconfirmed';
 const DETECTORS = {
     'data-move': ({ moving }, operation) => moving && {
@@ -6147,7 +5436,6 @@ const refusalOfUnfinishedWork = (operation, { hosts }, isRefused) => {
 ;// CONCATENATED MODULE: ./src/plan/guards/guards.ts
 
 
-/** An operation that takes no member out of service must stay available during an incident. */
 const NON_DISRUPTIVE = {
     restore: 'proceed',
     'data-move': 'proceed',
@@ -6158,7 +5446,6 @@ const NON_DISRUPTIVE = {
     'user-change': 'proceed',
     'stopped-dependents': 'proceed',
 };
-/** An operation that takes members out of service needs the others to stay up, and each one to come back. */
 const DISRUPTIVE = {
     restore: 'refuse',
     'data-move': 'refuse',
@@ -6235,7 +5522,6 @@ const refusalByGuards = (desired, state) => {
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
 /* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78332);
 /* harmony import */ var _unfinished_restore_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87514);
-/** Enforces `expect-cluster-id`, whether or not the cluster is running. */
 
 
 
@@ -6243,7 +5529,6 @@ const refusalByGuards = (desired, state) => {
 
 
 
-/** Refuses hosts that belong to another cluster than the expected one. Hosts without a cluster pass. */
 const refusalOfOtherCluster = (desired, state) => {
     const expected = desired.health.expectClusterId;
     const found = clusterIdToActOn(desired, state);
@@ -6262,7 +5547,6 @@ const refusalOfOtherCluster = (desired, state) => {
         findings: [{ kind: 'unexpected-cluster', about: { kind: 'cluster-id' }, problem, next }],
     });
 };
-/** A cluster that is stopped, has expired certificates or denies access is identified by its data. */
 const clusterIdToActOn = ({ force }, { cluster, hosts, offlineData = [] }) => {
     if (force && offlineData.some(({ of }) => of.clusterId === force.clusterId))
         return force.clusterId;
@@ -6272,10 +5556,6 @@ const clusterIdToActOn = ({ force }, { cluster, hosts, offlineData = [] }) => {
     });
     return cluster?.clusterId ?? (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_2__/* .mostCommon */ .fA)(onDisks, undefined);
 };
-/**
- * Refuses to finish the work on a host that belongs to another cluster. Unfinished work is planned before the
- * hosts are compared with the member list, so one wrongly listed host would otherwise be changed.
- */
 const refusalOfForeignWork = ({ health: { expectClusterId } }, { cluster, hosts }, finishes) => {
     const own = expectClusterId || cluster?.clusterId;
     // During and after a restore, hosts of one cluster have different IDs.
@@ -6322,7 +5602,6 @@ const confirmFindings = (confirm, clusterId) => (0,_findings_js__WEBPACK_IMPORTE
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/** Reports an unfinished restore in the plans of other operations. */
 
 
 
@@ -6331,11 +5610,6 @@ const UNFINISHED = 'a restore is unfinished';
 const unfinishedRestoresOn = (hosts) => hosts.flatMap(({ unfinishedRestore }) => unfinishedRestore ?? []);
 const memberNamesOf = (hosts) => hosts.map(({ member }) => member);
 const refusalOfUnfinishedRestore = (hosts) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)(UNFINISHED, unfinishedRestoreFindings(hosts));
-/**
- * Adds an unfinished restore to a plan. A ready plan only gets a warning, since a backup of the old cluster
- * is most valuable then. A blocked plan gets a finding in place of those on stopped members, whose advice
- * would be wrong, or of all if no cluster answers.
- */
 const withUnfinishedRestore = (plan, observed) => {
     const [finding] = unfinishedRestoreFindings(observed.hosts);
     if (finding === undefined)
@@ -6359,10 +5633,6 @@ const unfinishedRestoreFindings = (hosts) => {
         ...(committedHosts(hosts).length > 0 ? _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .FINISH_COMMITTED_RESTORE */ .Cp : _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .CANCEL_OR_FINISH_RESTORE */ .CK),
     });
 };
-/**
- * Returns the hosts that have committed an unfinished restore: their record says so, or they already have the
- * restored cluster.
- */
 const committedHosts = (hosts) => {
     const newIds = unfinishedRestoresOn(hosts).map(({ clusterId }) => clusterId);
     return hosts.filter(({ unfinishedRestore, restored, dataOf }) => (unfinishedRestore && unfinishedRestore.phase !== 'begun') ??
@@ -6382,13 +5652,9 @@ const committedHosts = (hosts) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70640);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68763);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
-/**
- * Decides from a first observation whether the cluster may be another tool's, so that the hosts must be
- * searched.
- */
 
 
 
@@ -6397,11 +5663,6 @@ const committedHosts = (hosts) => {
 
 const hostHasOurUnit = (host) => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_3__/* .managerOf */ .dM)(host) === 'etcd-deploy';
 const hasOtherUnit = (host) => host.service.loadState === 'loaded' && !hostHasOurUnit(host);
-/**
- * Checks whether another tool's members get our unit although `layout: own` is not set. Their binary and
- * certificate must be at our paths already. Also, one member must have our unit, or an input such as
- * `service-user` or `bin-dir` must be given.
- */
 const isTakeOverByInputs = (desired, hosts) => {
     const { layout, ownLayout } = desired;
     const theirs = hosts.filter(hasOtherUnit);
@@ -6415,17 +5676,9 @@ const isTakeOverByInputs = (desired, hosts) => {
         (hasOurUser && gives('bin-dir', 'ca-dir', 'hardening'));
     return (!ownLayout && !layout.inheritsDirectories && isAsked && theirs.length > 0 && theirs.every(isAtOurPlaces));
 };
-/**
- * Checks whether a port but no `service-name` is given, and an etcd outside the observed service has a
- * member's address and port.
- */
 const isOtherServiceMeant = (desired, observed, given) => given.serviceName === undefined &&
     (given.peerPort ?? given.clientPort) !== undefined &&
     (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOthers */ .n$].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)).some(({ relation }) => relation === 'member')));
-/**
- * Returns the service name, ports and directories by which to search the hosts for the members; undefined if
- * the observation shows no need for a search.
- */
 const placesToSearchFor = (desired, observed, given) => {
     const { hosts } = observed;
     if (isOtherServiceMeant(desired, observed, given))
@@ -6462,6 +5715,10 @@ var upgrade_flags = __webpack_require__(75127);
 var peer_names = __webpack_require__(729);
 // EXTERNAL MODULE: ./src/plan/adopted/hidden-edits.ts
 var hidden_edits = __webpack_require__(6651);
+// EXTERNAL MODULE: ./src/cluster/flag-advice.ts
+var flag_advice = __webpack_require__(19311);
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
 // EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
@@ -6475,7 +5732,8 @@ var state_adopted = __webpack_require__(56266);
 
 
 
-/** Adds the flags in force to every finding and warning that refers the reader to `etcd-args`. */
+
+
 const withRecordedArgs = (plan, asked, { hosts }) => {
     if (asked.etcd.args.length > 0 || asked.ownLayout)
         return plan;
@@ -6483,12 +5741,14 @@ const withRecordedArgs = (plan, asked, { hosts }) => {
         .filter(state_adopted/* isAdopted */.YP)
         .flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startOf */.GH)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
     const complete = (advice) => {
+        const advised = (0,flag_advice/* flagsAdvisedIn */.L)(advice);
         const others = recorded
-            .filter(({ name }) => !new RegExp(`--${name}(?![\\w-])`).test(advice))
+            .filter(({ name }) => advised?.includes(name) === false)
             .map(({ name, value }) => `--${name}=${(0,settings_hidden/* redactValue */.FI)(`--${name}`, value)}`);
-        return others.length === 0 || !/\b(?:in|to) etcd-args/.test(advice)
-            ? advice
-            : `${advice}; etcd-args replaces the flags of the earlier run, so also list ${[...new Set(others)].join(' and ')}`;
+        if (others.length === 0)
+            return advice;
+        const list = [...new Set(others)].join(' and ');
+        return (0,member_sentence/* withClause */.YV)(advice, `etcd-args replaces the flags of the earlier run, so also list ${list}`);
     };
     if (plan.kind === 'blocked')
         return {
@@ -6522,7 +5782,6 @@ var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/bootstrap/cluster-state.ts
-/** Enforces the inputs `cluster-state` and `expect-cluster-id` before a bootstrap or a change. */
 
 
 
@@ -6634,11 +5893,6 @@ var who_joins_and_leaves = __webpack_require__(93752);
 
 
 
-/**
- * Returns the members whose data or WAL must move to the requested directories; none without `move-data`. If
- * there are any, it adds members that an interrupted run has moved and left stopped, which must serve before
- * another is stopped.
- */
 const findDataMoves = (desired, observed) => {
     const { cluster } = observed;
     if (cluster === undefined || desired.moveData !== true)
@@ -6656,11 +5910,6 @@ const findDataMoves = (desired, observed) => {
     });
     return found.some(({ moves }) => moves.length > 0) ? found : [];
 };
-/**
- * Refuses a run without `move-data` (the caller checks that) if running members have other directories than
- * requested, and these differ between members or members are added or removed. Undefined if
- * `membershipChange` finds a change all the same.
- */
 const refusalWithoutMoveData = (desired, observed) => {
     const { cluster } = observed;
     if (cluster === undefined)
@@ -6684,7 +5933,6 @@ const refusalWithoutMoveData = (desired, observed) => {
     })));
     return (0,blocked/* blockedIfAny */.mV)('members keep their data in directories that differ from the inputs', findings);
 };
-/** Checks that a host has the complete data of its own member, so that it may be started. */
 const hasOwnData = (desired, cluster, member, host) => host.hasMemberData &&
     host.damaged === undefined &&
     host.dataOf?.clusterId === cluster.clusterId &&
@@ -6696,7 +5944,6 @@ const currentDirectories = (host) => {
         return undefined;
     return { data: settings.value('data-dir'), log: settings.value('wal-dir') };
 };
-/** A WAL inside the data directory moves with the data. */
 const movesBetween = (from, to) => {
     const inside = `${to.data}/member/wal`;
     const [now, then] = [from.log || inside, to.log || inside];
@@ -6705,7 +5952,6 @@ const movesBetween = (from, to) => {
         ...(now === then ? [] : [[now, then]]),
     ];
 };
-/** Plans or refuses the step that moves data, one member at a time. It also applies other unit changes. */
 const planDataMoves = (desired, observed, relocated) => {
     const names = relocated.map(({ member }) => member.name);
     const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
@@ -6769,7 +6015,6 @@ const ADDRESS_FIRST = {
     next: 'its name is in hosts with another address: first deploy with the old data-dir and wal-dir, then move the data',
     advice: WITH_OLD_DIRECTORIES,
 };
-/** The health checks of a data move would stop at a listed member that is not in `hosts`. */
 const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.members
     .filter((row) => !(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl) === row))
     .map((row) => ({
@@ -6781,10 +6026,6 @@ const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.mem
     ...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : (0,surplus_members/* remedyWithoutData */.LE)(observed, row)),
     ...(0,member_list/* remedyAtOldPort */.Wd)(desired, row),
 }));
-/**
- * Reports members that do not listen at their listed peer URL, because their restart at a new address was
- * reverted. The others cannot connect to them.
- */
 const listedElsewhereFindings = (desired, observed) => desired.members
     .filter((member) => (0,member_list/* listedAt */.PL)(observed.cluster, member.peerUrl))
     .filter((member) => (0,links/* linksMendedBy */.cQ)(desired, observed, member) === 'all')
@@ -6795,10 +6036,6 @@ const listedElsewhereFindings = (desired, observed) => desired.members
     next: 'first deploy with the old data-dir and wal-dir, which restarts it there',
     advice: WITH_OLD_DIRECTORIES,
 }));
-/**
- * A learner remains if an earlier step could not promote or remove it. The health checks of a data move would
- * stop at it.
- */
 const learnerDuringMoveFindings = ({ members }) => members
     .filter(({ isLearner }) => isLearner)
     .map((row) => ({
@@ -6808,10 +6045,6 @@ const learnerDuringMoveFindings = ({ members }) => members
     next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
     advice: WITH_OLD_DIRECTORIES,
 }));
-/**
- * An existing target directory is not reported if the member is stopped and its data is not at the old path,
- * because that directory may then be the data itself.
- */
 const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], dataFolders = [] }) => {
     const isAtSource = (from) => process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`);
     return moves
@@ -6831,10 +6064,6 @@ const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) =
     next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
     advice: WITH_OLD_DIRECTORIES,
 });
-/**
- * Plans the step that corrects the member list for members that already serve at a new address; undefined if
- * there are none. An interrupted run or a manual change leaves them so. Nothing is restarted.
- */
 const planAddressCorrection = (desired, observed, moved) => {
     const unlisted = moved.filter(({ member, row, up }) => {
         const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w)(observed, member));
@@ -6874,10 +6103,6 @@ var current_member = __webpack_require__(68763);
 
 
 
-/**
- * Plans to end the moves of data that hosts have on record; undefined without moves. This comes first,
- * because a member's unit and its data may be in different places.
- */
 const planUnfinishedMoves = (desired, observed) => {
     const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []));
     if (names.length === 0)
@@ -6890,11 +6115,6 @@ const planUnfinishedMoves = (desired, observed) => {
         notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
     };
 };
-/**
- * Plans to promote or remove learners, and to replace or remove lost members, because a restart's health
- * checks need every listed member to vote and serve. Other members join and leave later. Undefined if there
- * is nothing to do, `membershipChange` finds no change, or a running voter is to be pruned.
- */
 const planLearnersAndLostMembers = (asked, seen, now) => {
     const { cluster } = seen;
     if (cluster === undefined)
@@ -6927,13 +6147,8 @@ const planLearnersAndLostMembers = (asked, seen, now) => {
     const planned = (0,plan_members/* planMembers */.v)(target, observed, step, now);
     return ((learner && distrustsCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) || planned);
 };
-/** etcd has one learner at a time. */
 const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl)?.isLearner);
 const distrustsCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
-/**
- * Plans a change of members again, with the CAs in a learner's CA file instead of `ca-cert`. Returns
- * undefined if that is blocked too, or needs a new certificate, which only the key of the old CA could sign.
- */
 const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
     const caPem = (0,state_hosts/* hostOf */.w)(observed, learner).files.ca?.text;
     if (caPem === undefined)
@@ -6942,7 +6157,6 @@ const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
     const planned = (0,plan_members/* planMembers */.v)({ ...desired, certificates }, observed, change, now);
     return planned.plan.kind === 'ready' && (0,planners/* certifiedIn */.p8)(planned.plan.stages).length === 0 ? planned : undefined;
 };
-/** An observation sets `hasMemberData` only for the directories of the inputs. */
 const withDataInUnitDirectories = (observed) => ({
     ...observed,
     hosts: observed.hosts.map((host) => ((0,current_member/* holdsDataOfUnit */.g8)(host) ? { ...host, hasMemberData: true } : host)),
@@ -6969,10 +6183,6 @@ var obstacles = __webpack_require__(72142);
 
 
 
-/**
- * Reports another tool's members if they lack a common service name or client port. Our layout has one of
- * each, so no input describes such a cluster.
- */
 const unlikeMemberFindings = ({ members }, observed) => {
     const theirs = members.flatMap((member) => {
         const host = (0,state_hosts/* hostOf */.w)(observed, member);
@@ -7019,13 +6229,7 @@ const unlikeMemberFindings = ({ members }, observed) => {
 
 
 
-/** A host that has left keeps the unit that it had. */
 const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).destination);
-/**
- * Plans or refuses the restarts in a new layout, with their target. `current` is today's cluster in that
- * layout; the step is refused unless `request` has the same members and addresses. If an obstacle blocks the
- * restarts while an earlier change is unconfirmed, plans to confirm or revert that instead.
- */
 const planNewLayout = (current, request, observed, now) => {
     const version = observed.cluster?.statuses?.[0]?.version ?? '';
     const target = { ...current, release: { ...current.release, version } };
@@ -7047,10 +6251,6 @@ const planLeftovers = (desired, observed) => ({
     stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
     summary: 'confirm or roll back what an earlier run left unconfirmed',
 });
-/**
- * Plans to create the user, binaries and certificates of the new layout, and to restart the members in that
- * layout one at a time. Refuses the step if there is any obstacle.
- */
 const planLayoutRestarts = (target, observed, now) => {
     const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? []);
     const changes = moves.map(({ change }) => change);
@@ -7090,7 +6290,13 @@ const planLayoutRestarts = (target, observed, now) => {
         warnings: changes.flatMap(({ warnings }) => warnings),
     };
 };
-/** Returns undefined if the member keeps its layout. */
+const withServiceUser = ({ account, ...host }) => ({
+    ...host,
+    userExists: true,
+    ...(account && {
+        account: { ...account, groupExists: account.groupExists || account.isUnfinished === true },
+    }),
+});
 const layoutMoveOf = (target, observed, member, now) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
@@ -7119,7 +6325,7 @@ const layoutMoveOf = (target, observed, member, now) => {
         renew: [],
         findings: [
             ...(0,obstacles/* memberObstacles */.HK)(target, observed, host, destination),
-            ...(0,checks/* checkHost */.RC)({ desired: target, observed, host: { ...destination, userExists: true }, works }),
+            ...(0,checks/* checkHost */.RC)({ desired: target, observed, host: withServiceUser(destination), works }),
             ...(0,environment/* environmentFindings */.c9)(target, member, (0,old_unit/* withoutOldUnit */.oO)(host, target.layout)),
         ],
         unit,
@@ -7164,10 +6370,6 @@ var present_members = __webpack_require__(78332);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
 var kept_inputs = __webpack_require__(35171);
 ;// CONCATENATED MODULE: ./src/plan/phases/parts.ts
-/**
- * The parts of a request, and the current value of each. The target of a phase that makes a change has the
- * requested value for the parts that the phase owns, and the current value for the others.
- */
 
 
 
@@ -7185,11 +6387,6 @@ var kept_inputs = __webpack_require__(35171);
 
 
 
-/**
- * The part that each field of a request belongs to. The target of a phase that does not own the part lacks
- * the requested value. `every` marks fields that all phases get: how a run works, and what goes into
- * whichever certificate a phase writes. A new field of `Desired` is a compile error until it is listed here.
- */
 const PART_OF_FIELD = {
     layout: 'layout',
     layouts: 'layout',
@@ -7265,20 +6462,11 @@ const CURRENT = {
         return { release: { ...release, version } };
     },
 };
-/**
- * Returns `request` with the current value for each part that is not owned. The layout is left as it is,
- * because it differs from the current one only while a new one is pending (see `inCurrentLayout`).
- */
 const targetFor = (isOwned, request, observed) => {
     const reset = (target, part) => isOwned(part) ? target : withCurrent(part, target, CURRENT[part](target, observed));
     // Addresses come first, because a member is found in the member list by its address.
     return ['addresses', 'members', 'directories', 'release'].reduce(reset, request);
 };
-/**
- * Returns a request for a new layout without that layout, and without the release and flags that follow it.
- * Undefined if any member has this action's unit: such a member is observed through its process while it
- * waits for other paths, so its files can be read but not rewritten.
- */
 const inCurrentLayout = (request, { hosts }) => {
     const adopted = hosts.filter(state_adopted/* isAdopted */.YP);
     const [model] = adopted;
@@ -7297,7 +6485,6 @@ const inCurrentLayout = (request, { hosts }) => {
         ...(request.leaving && { leaving: asTheyRun(request.leaving) }),
     });
 };
-/** Returns a member with the schemes that `host` advertises. Other listeners come with the new layout. */
 const withCurrentListeners = (member, host) => {
     const settings = (0,added_tls/* startFlagsOf */.VP)(host);
     const inUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
@@ -7344,7 +6531,6 @@ const planPhase = (phase, state) => {
     const isOwned = (part) => (part === 'addresses' ? movesNow : owns.includes(part));
     return phase.plan({ ...state, observed, moving, target: targetFor(isOwned, request, observed) });
 };
-/** The two exceptions to `owns`. */
 const appliesAddresses = (owns, { observed, addressChanges }) => {
     // No member moves before all have a certificate for their new address.
     if (owns.includes('addresses'))
@@ -7352,11 +6538,8 @@ const appliesAddresses = (owns, { observed, addressChanges }) => {
     // A member whose host has lost its old address can start only at the new one.
     return addressChanges.some((change) => !(0,new_address/* hasOldAddress */.UT)(observed, change));
 };
-/** Returns a target with the token and tuning flags that members keep when their units are written. */
 const withFlagsKept = (target, { givenToken, observed }) => (0,release_and_token/* withKeptFlags */.q6)(target, { etcd: { ...target.etcd, clusterToken: givenToken } }, observed);
-/** Pairs a plan or a refusal with its target, as a step that does not end the run. */
 const stepFor = (plan, target) => plan && (0,plan_step/* interimStep */.HL)(plan, target);
-/** The same, for a planner that returns its own target. */
 const stepWithOwnTarget = (planned) => planned && (0,plan_step/* interimStep */.HL)(planned.plan, planned.desired);
 
 ;// CONCATENATED MODULE: ./src/plan/phases/changes.ts
@@ -7378,12 +6561,10 @@ const changeLayout = (input) => {
         return undefined;
     return stepWithOwnTarget(planNewLayout(withFlagsKept(target, input), request, observed, now));
 };
-/** `planMembers` gives new members the running release, and needs the requested one for its checks. */
 const withRequestedRelease = ({ target, request }) => ({
     ...target,
     release: request.release,
 });
-/** The health checks of an address change or a data move need every listed member to vote and serve. */
 const settleLearnersAndLostMembers = (input) => {
     const { target, observed, addressChanges, now } = input;
     const isInTheWay = (addressChanges.length > 0 && addressChanges.every(({ up }) => up)) ||
@@ -7392,7 +6573,6 @@ const settleLearnersAndLostMembers = (input) => {
         ? stepWithOwnTarget(planLearnersAndLostMembers(withRequestedRelease(input), observed, now))
         : undefined;
 };
-/** It adds and removes no member, but its checks and its digest cover all that are requested. */
 const moveData = (input) => {
     const { observed } = input;
     const relocated = findDataMoves(input.target, observed);
@@ -7430,7 +6610,6 @@ var search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/state/survivors.ts
 var survivors = __webpack_require__(19018);
 ;// CONCATENATED MODULE: ./src/plan/members/needs-our-unit.ts
-/** Refuses the changes of members that cannot be made under the unit of another tool. */
 
 
 
@@ -7449,15 +6628,10 @@ var survivors = __webpack_require__(19018);
 const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them';
 const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster';
 const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
-/** Says where an adopted member runs, as a phrase, if it lacks a port that the inputs set. */
 const otherPortsOf = ({ givenLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
     fitsPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
     ? undefined
     : `at ${member.peerUrl} and ${member.clientUrl}`;
-/**
- * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
- * for it. `hosts` does not select such a member, so its config file is unread.
- */
 const otherAddressOf = (desired, observed, member) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     // The unit of a stopped member counts only if there is data, unlike that of an unused package.
@@ -7476,7 +6650,6 @@ const otherAddressOf = (desired, observed, member) => {
         : urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,places/* isLocalUrl */.Lr)(url) && isOther(url, at));
     return isElsewhere ? `at ${urls.join(' and ')}` : undefined;
 };
-/** Reports another tool's member that runs at another address or port than requested. */
 const otherUrlFindings = (desired, observed, member) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     const current = (0,current_member/* currentMemberOn */.Pv)(host);
@@ -7496,10 +6669,6 @@ const otherUrlFindings = (desired, observed, member) => {
         ...(canGetOurUnit && { advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }),
     });
 };
-/**
- * Refuses work on another tool's members that needs this action's unit: a new address or port, and a
- * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
- */
 const refusalInOtherLayout = (desired, observed) => {
     const isFound = observed.hosts.some(state_adopted/* isAdopted */.YP);
     const elsewhere = desired.members
@@ -7555,11 +6724,6 @@ var start_elsewhere = __webpack_require__(84422);
 
 
 
-/**
- * Returns a blocked plan if members cannot start because etcd may not write to their data or, without a
- * quorum, their hosts have lost their addresses. Call it before other checks, which would take such members
- * for lost.
- */
 const refusalIfCannotStart = (desired, observed) => {
     const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member));
     const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed);
@@ -7570,10 +6734,6 @@ const refusalIfCannotStart = (desired, observed) => {
     ]);
     return (0,blocked/* blockedIfAny */.mV)('members still have their data, but a problem on their hosts keeps them from starting', findings);
 };
-/**
- * Checks whether starting one member at its new address restores the quorum. The other members of that quorum
- * must still have their addresses.
- */
 const regainsQuorumAtNewAddress = (desired, observed) => {
     const standing = (0,survivors/* findSurvivors */.jD)(desired, observed);
     const atOwnAddress = standing?.holders.filter(({ member }) => {
@@ -7615,7 +6775,6 @@ const addressFindings = (host) => {
         next: `add the old one back as a second address (ip address add ${missing[0]}/PREFIX dev DEVICE)${asSource}, and start etcd; then ${move}`,
     });
 };
-/** Returns the listen addresses that the host of a stopped member with data lacks, as far as is known. */
 const missingAddresses = (host) => host.hasMemberData && host.service.activeState !== 'active'
     ? (0,checks_addresses/* unbindableAddresses */.dx)(host, (0,settings_settings/* unitSettings */.Ys)(host)?.known ?? [])
     : [];
@@ -7637,7 +6796,6 @@ const missingAddresses = (host) => host.hasMemberData && host.service.activeStat
 
 
 const addressesAreUsable = ({ request, observed }) => stepFor((0,blocked/* blockedIfAny */.mV)('the members cannot have these addresses', (0,members_networks/* networkFindings */.n)(request, observed)), request);
-/** A run with members in containers ends here, because it can only refuse or find nothing to change. */
 const containersStayUnchanged = ({ request, observed }) => {
     const planned = (0,unmanaged/* planContainers */.s4)(request, observed);
     return planned && (0,plan_step/* finalStep */.xu)(planned.plan, planned.desired);
@@ -7650,7 +6808,6 @@ const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? 
 const dataIsConsistent = ({ applicable, observed }) => stepFor((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
 const addressesCanChange = ({ applicable, observed, addressChanges }) => stepFor((0,new_address/* refusalOfMoving */.Qn)(applicable, observed, addressChanges), applicable);
 const dataIsInPlace = ({ applicable, observed, addressChanges }) => stepFor(refusalWithoutMoveData(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), applicable);
-/** Refuses a step after which members would reject each other's common name at their peer ports. */
 const withPeerNamesChecked = (step, asked, observed, stop) => {
     if (asked.operation !== 'deploy' || step.plan.kind === 'blocked')
         return step;
@@ -7668,7 +6825,6 @@ const withPeerNamesChecked = (step, asked, observed, stop) => {
     const explained = { ...step, plan: (0,common_name/* explainNameStep */.$x)(step.plan, stop, asked) };
     return (0,plan_step/* hasWork */.OJ)(step) ? (0,plan_step/* asInterim */.N5)(explained) : explained;
 };
-/** Refuses a step that `stop-after` cannot limit. */
 const withLimitChecked = (step, asked, observed, stop) => {
     if (step.plan.kind === 'blocked')
         return step;
@@ -7676,7 +6832,6 @@ const withLimitChecked = (step, asked, observed, stop) => {
     const refusal = (0,rollout/* refusalOfUnlimitedStep */.lX)(asked, observed, work);
     return refusal ? (0,plan_step/* finalStep */.xu)(refusal, asked) : step;
 };
-/** Refuses a run that would end among members that reject its login. */
 const withLoginChecked = (step, observed) => {
     const { plan, target } = step;
     if (plan.kind === 'ready' && !target.isFinal)
@@ -7733,10 +6888,7 @@ var risks = __webpack_require__(49689);
 
 
 
-/**
- * Reports what keeps every member from being taken out of service: the others are not all there, or do not
- * let the action in. `work` completes "it needs the role root to", and `done` "no member is".
- */
+
 const wholeClusterFindings = (desired, observed, { work, done }) => {
     const { cluster } = observed;
     const denied = (0,authentication/* authenticationFindings */.NJ)(observed, work);
@@ -7820,9 +6972,7 @@ const fullDatabaseFindings = ({ defrag }, observed) => {
         };
     });
 };
-/** No member is replaced under the alarm NOSPACE either, so this is the only way out if one is lost. */
 const BY_HAND = '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)';
-/** Reports members that returned no status, except those that only reject our certificate. */
 const silentFindings = ({ members }, { cluster, silent = [], hosts }, done) => members
     .filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
     .filter(({ name }) => !(0,authentication/* deniesAccess */.$l)({ silent }, name))
@@ -7871,11 +7021,8 @@ const defragHostFindings = (desired, observed, { name }, members) => {
         },
     ];
 };
-/** Returns the free bytes that a member needs to defragment all that its database has in use now. */
 const spaceOfMember = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
-/** Warns of each disk on which the new database fits only if the compaction frees enough. */
-const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceOfMember(observed, member), `${member}: ${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`));
-/** Warns of databases that will still be near their quota after `members` are defragmented. */
+const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceOfMember(observed, member), (0,member_sentence/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
 const stillFullWarnings = ({ defrag }, observed, members) => {
     const full = (0,risks/* fullDatabases */.MA)(observed);
     const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member));
@@ -7890,10 +7037,6 @@ const stillFullWarnings = ({ defrag }, observed, members) => {
         : '';
     return (0,plan_findings/* when */.z)(left.length > 0, `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`);
 };
-/**
- * Plans the defragmentation of databases with enough unused space, or refuses it. With `recover-space`, a
- * full database is also compacted, and its alarm disarmed.
- */
 const planDefrag = (desired, observed) => {
     const { cluster, hosts } = observed;
     const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed);
@@ -7925,10 +7068,6 @@ const planDefrag = (desired, observed) => {
         ...(warnings.length > 0 && { warnings }),
     };
 };
-/**
- * Returns the quorum of this many voters, with the plan's note on what a defragmentation interrupts. A member
- * that is defragmented keeps writing its log, but serves no client.
- */
 const defragQuorumPlan = (voters) => {
     const [quorum, tolerance] = [(0,cluster_member/* quorumOf */.NI)(voters), (0,cluster_member/* faultTolerance */.c8)(voters)];
     const held = `1 at a time does not respond while it is defragmented, quorum ${quorum} held`;
@@ -7951,7 +7090,6 @@ var start_obstacles = __webpack_require__(35000);
 // EXTERNAL MODULE: ./src/plan/restart/neighbours.ts
 var restart_neighbours = __webpack_require__(50295);
 ;// CONCATENATED MODULE: ./src/plan/restart/restart.ts
-/** Plans `restart` and `reboot`. */
 
 
 
@@ -7976,7 +7114,7 @@ var restart_neighbours = __webpack_require__(50295);
 
 
 
-/** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
+
 const planRestart = (desired, observed, now) => {
     const refusal = (0,blocked/* refusalOfDivergence */.SM)(observed) ??
         (0,blocked/* blockedIfAny */.mV)('this action cannot start members in containers, nor tell that they would come back', (0,unmanaged/* containerFindings */.Cx)(observed)) ??
@@ -8023,7 +7161,6 @@ const planThaw = ({ cluster }, stages) => ({
         'this run restarts no member, because the checks before a restart need a quorum; if you still need a restart afterwards, run the restart operation again',
     ],
 });
-/** Reports the hosts that have nothing to restart, which is not the same as a member that is down. */
 const absentServiceFindings = (desired, { hosts }) => hosts
     .filter(({ service }) => service.loadState === 'not-found')
     .map(({ member }) => ({
@@ -8032,12 +7169,10 @@ const absentServiceFindings = (desired, { hosts }) => hosts
     problem: `it has no service ${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).serviceName}`,
     next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
 }));
-/** Raft snapshots are saved only for the sake of a restart. */
 const plannedRestartStages = (desired, observed, names) => {
     const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }).filter(({ kind }) => kind !== 'save-snapshots' || names.length > 0);
     return stages.every(({ kind }) => kind === 'verify') ? [] : stages;
 };
-/** Reports what fails the run even without a turn: the cluster is not whole, or a host is going down. */
 const unsettledFindings = (desired, observed) => [
     ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
     ...(0,alarms/* alarmFindings */.u)(observed.cluster),
@@ -8049,7 +7184,6 @@ const unsettledFindings = (desired, observed) => [
         next: 'wait until it is back',
     })),
 ];
-/** Reports what keeps these members from having their turns. */
 const turnFindings = (desired, observed, names, now) => {
     const { members, roll, reboot, operation } = desired;
     const owed = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
@@ -8085,7 +7219,6 @@ const turnFindings = (desired, observed, names, now) => {
         }),
     ];
 };
-/** Returns the plan's sentences on members that are left alone, and on what else the turns bring about. */
 const restartRemarks = (desired, observed, turns) => {
     const { reboot, operation } = desired;
     const hasTurn = (name) => turns.some(({ member }) => member === name);
@@ -8103,12 +7236,12 @@ const restartRemarks = (desired, observed, turns) => {
             ...spared.flatMap((facts) => {
                 const [note, { member, need }] = [(0,restart_turns/* recentNote */.an)(facts), facts];
                 if (note?.hadEffect)
-                    return `${member}: had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, note.ageMs))} ago, in a run that did not finish`;
-                return need?.answer === 'no' ? `${member}: needs no reboot: ${need.reason}` : [];
+                    return (0,member_sentence/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, note.ageMs))} ago, in a run that did not finish`);
+                return need?.answer === 'no' ? (0,member_sentence/* ofMember */.mB)(member, `needs no reboot: ${need.reason}`) : [];
             }),
             ...inTurn.flatMap((host) => {
                 const change = (0,restart_turns/* pendingRelease */.J4)(observed, host);
-                return change ? `${host.member}: runs etcd ${change.from}, and will start as ${change.to}` : [];
+                return change ? (0,member_sentence/* ofMember */.mB)(host.member, `runs etcd ${change.from}, and will start as ${change.to}`) : [];
             }),
             ...(reboot ? [] : edited),
         ],
@@ -8119,14 +7252,13 @@ const restartRemarks = (desired, observed, turns) => {
             ...observed.hosts
                 .map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
                 .flatMap(({ member, stillDown }) => stillDown
-                ? `${member}: these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`
+                ? (0,member_sentence/* ofMember */.mB)(member, `these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`)
                 : []),
             ...neighbours.flatMap(({ warnings }) => warnings),
             ...(obstacle ? [(0,raft_snapshots/* describeSnapshotObstacle */.to)(owed, obstacle)] : []),
         ],
     };
 };
-/** Returns the facts of the hosts that get no turn because they cannot tell whether they need a reboot. */
 const cannotTell = ({ reboot, members }, observed, turns) => members
     .filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
     .map(({ name }) => (0,restart_turns/* bootFactsOf */.Js)(observed, name))
@@ -8159,7 +7291,6 @@ const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }) =
 
 
 
-/** The planners of operations that leave the members' configuration as it is. */
 const OPERATION_PLANNERS = {
     deploy: undefined,
     health: undefined,
@@ -8174,7 +7305,6 @@ const OPERATION_PLANNERS = {
     'restore-keys': undefined,
     destroy: undefined,
 };
-/** Plans such an operation as the only step of a run; undefined for any other. */
 const planOtherOperation = (asked, observed, now) => {
     const plan = OPERATION_PLANNERS[asked.operation]?.(asked, observed, now);
     return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, asked, observed, now), asked);
@@ -8193,7 +7323,6 @@ var summary = __webpack_require__(66844);
 // EXTERNAL MODULE: ./src/plan/steps/waypoints.ts
 var steps_waypoints = __webpack_require__(19691);
 ;// CONCATENATED MODULE: ./src/plan/members/certificates-first.ts
-/** Steps that only renew certificates, without a restart, because the member list cannot change before. */
 
 
 
@@ -8212,11 +7341,6 @@ var steps_waypoints = __webpack_require__(19691);
 
 
 
-/**
- * Plans a step that only replaces the certificates that all members reject, if members are also to be added
- * or removed. Membership can change only once the rejected members answer again. Returns undefined if the
- * step is not needed or cannot help, and refuses if the hosts are not ready.
- */
 const planRejectedCertificatesFirst = (asked, observed, now) => {
     const members = asked.members.filter((member) => isVoterWithData(observed, member));
     const listed = observed.cluster?.members ?? members;
@@ -8234,11 +7358,6 @@ const isVoterWithData = (observed, member) => {
     const votes = cluster === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.isLearner === false;
     return hasMemberData && damaged === undefined && votes;
 };
-/**
- * Plans a step that only renews the certificates which a joining member would reject, also of members that
- * leave afterwards. Returns undefined if there are none, or no renewal helps now: the join is then refused
- * (`joinSourceFindings`).
- */
 const planCertificatesBeforeJoins = (asked, observed, now) => {
     const { cluster, networks } = observed;
     if (cluster === undefined || networks === undefined || asked.layouts)
@@ -8261,7 +7380,6 @@ const planCertificatesBeforeJoins = (asked, observed, now) => {
     });
     return plan && { plan, desired };
 };
-/** Plans nothing but the renewals for which `isUrgent` holds; undefined if none of them can be done now. */
 const planOnlyRenewals = (desired, observed, now, isUrgent) => {
     const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
     const trust = (0,certificates_trust/* judgeTrust */.g)(desired, hosts, now);
@@ -8304,10 +7422,6 @@ var lost_quorum = __webpack_require__(39679);
 
 
 
-/**
- * Returns a blocked plan if `force-new-cluster` is set to a name that no member in `hosts` has. The members'
- * names are known only after the first observation.
- */
 const refusalOfUnknownSurvivor = ({ force, members }) => {
     const names = members.map(({ name }) => name);
     if (force === undefined || names.includes(force.member))
@@ -8320,10 +7434,6 @@ const refusalOfUnknownSurvivor = ({ force, members }) => {
     };
     return (0,blocked/* blocked */.Z5)('it is not clear from which member to rebuild the cluster', { findings: [finding] });
 };
-/**
- * Reports the first reason not to rebuild from the chosen member: the cluster is the wrong one, a quorum can
- * still return, the member cannot be used, or another has newer data.
- */
 const survivorFindings = (desired, { member, clusterId, gone }, standing, { hosts }) => {
     const { holders, quorum, majorities } = standing;
     const survivor = holders.find((entry) => entry.member === member);
@@ -8362,7 +7472,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, standing, { host
                 problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
                 next: best
                     ? `set force-new-cluster to ${best.member}, which has the most recent data`
-                    : 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+                    : 'restore a snapshot: see docs/restore.md',
             },
         ];
     }
@@ -8372,7 +7482,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, standing, { host
                 kind: 'member-list-unknown',
                 about: (0,plan_plan/* aboutMembers */.zp)(member),
                 problem: 'its database does not list the other members, so it is unknown which could come back',
-                next: 'restore a snapshot: see docs/backup.md#restore-a-snapshot',
+                next: 'restore a snapshot: see docs/restore.md',
             },
         ];
     }
@@ -8384,7 +7494,7 @@ const survivorFindings = (desired, { member, clusterId, gone }, standing, { host
                 kind: 'config-file',
                 about: (0,plan_plan/* aboutMembers */.zp)(member),
                 problem: `reads its settings only from ${file.source}, so it would ignore --force-new-cluster`,
-                next: 'write them as flags into its unit, or restore a snapshot: see docs/backup.md#restore-a-snapshot',
+                next: 'write them as flags into its unit, or restore a snapshot: see docs/restore.md',
             },
         ];
     }
@@ -8399,12 +7509,8 @@ const survivorFindings = (desired, { member, clusterId, gone }, standing, { host
     });
 };
 const ADVICE = {
-    unlinked: 'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/backup.md#restore-a-snapshot',
+    unlinked: 'take a snapshot of it now (etcdctl snapshot save), because its data is lost when the process exits, and restore that: see docs/restore.md',
 };
-/**
- * Reports other members and etcds that make `force-new-cluster` unsafe. Every old member must be on a host
- * where it can be stopped, or be named in `gone-members`, and data of other clusters is never touched.
- */
 const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, possibleMembers, others, unread, answering }) => [
     ...answering.map((name) => ({
         kind: 'unlisted-member-answers',
@@ -8449,11 +7555,6 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
             : [{ kind: 'other-etcd', about, problem: rest.clause, next: rest.next ?? next }];
     }),
 ];
-/**
- * Plans `force-new-cluster`, or blocks it if unsafe; undefined if it is not set, or there is a quorum. The
- * other members are disabled first, or they could form a quorum of the old cluster and acknowledge writes
- * that are lost later. They rejoin in a later plan of the same run.
- */
 const planForceNewCluster = (asked, observed) => {
     const { force } = asked;
     const standing = force && (0,survivors/* findSurvivors */.jD)(asked, observed);
@@ -8496,10 +7597,6 @@ const planForceNewCluster = (asked, observed) => {
 // EXTERNAL MODULE: ./src/plan/users/plan-users.ts + 2 modules
 var plan_users = __webpack_require__(28112);
 ;// CONCATENATED MODULE: ./src/plan/phases/repairs.ts
-/**
- * The phases that bring a cluster back into a state in which it can be changed. Those that write to members
- * skip their turn if `isReadOnly`. `changeLayout` then refuses, and advises a run without the new layout.
- */
 
 
 
@@ -8513,16 +7610,13 @@ var plan_users = __webpack_require__(28112);
 
 const finishDataMoves = ({ request, observed }) => stepFor(planUnfinishedMoves(request, observed), request);
 const revertAuthenticationSwitch = ({ request, observed }) => stepFor((0,plan_users/* planUnprovenSwitch */.dW)(observed), request);
-/** With a new layout ahead, the run would stop before the other members have rejoined. */
 const forceNewCluster = ({ request, observed }) => isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed));
-/** The quorum may need a stopped member whose old address is gone. */
 const startAtNewAddress = (input) => {
     const { applicable, isReadOnly, observed, now } = input;
     if (isReadOnly)
         return undefined;
     return stepFor((0,start_elsewhere/* planStartElsewhere */.Q)(withFlagsKept(applicable, input), observed, now), applicable);
 };
-/** A member that is to get a new address still counts as the voter that it is. */
 const startStoppedMembers = ({ applicable, observed, addressChanges, now }) => stepFor((0,stopped/* planStart */.gC)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), applicable);
 const renewRejectedCertificates = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepFor(planRejectedCertificatesFirst(applicable, observed, now), applicable);
 const renewCertificatesBeforeJoins = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepWithOwnTarget(planCertificatesBeforeJoins(applicable, observed, now));
@@ -8533,8 +7627,8 @@ const correctMemberList = ({ applicable, observed, addressChanges }) => stepFor(
 var lone_member = __webpack_require__(99422);
 // EXTERNAL MODULE: ./src/plan/bootstrap/bootstrap.ts
 var bootstrap = __webpack_require__(84688);
-// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts + 1 modules
-var other_etcds = __webpack_require__(87380);
+// EXTERNAL MODULE: ./src/plan/other-etcds/other-etcds.ts
+var other_etcds = __webpack_require__(70640);
 ;// CONCATENATED MODULE: ./src/plan/bootstrap/situation.ts
 
 
@@ -8551,11 +7645,6 @@ var other_etcds = __webpack_require__(87380);
 
 
 
-/**
- * Reports hosts that have lost the data of their members, with advice for every host. An empty host counts as
- * lost if the cluster lists it, or if no cluster answers. Returns undefined if no host has lost data, or if
- * some host shows anything else, such as another etcd.
- */
 const reportLostMembers = (desired, observed, evidence) => {
     const { cluster } = observed;
     const standing = cluster === undefined ? (0,survivors/* findSurvivors */.jD)(desired, observed) : undefined;
@@ -8622,14 +7711,14 @@ const adviceToHostWithoutData = (remaining, { layout }, { evidence, listed, runs
     if (evidence.kind === 'unlinked') {
         return remaining === 'quorum'
             ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run ${(0,advised_command/* shell */.vf) `systemctl stop ${serviceName}`} there, and run again: the member is replaced`
-            : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/backup.md#restore-a-snapshot';
+            : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/restore.md';
     }
     if (runs)
         return 'leave it running and check its journal: it may be about to create its log; then run again';
     const mayBeNew = evidence.kind !== 'lost' && listed === undefined;
     const back = `bring its disk back (is it mounted?) and run ${(0,advised_command/* shell */.vf) `systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
     if (remaining === 'none') {
-        return `${back}; otherwise restore a snapshot (docs/backup.md#restore-a-snapshot); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
+        return `${back}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
     }
     return remaining === 'minority'
         ? `${back}; if it is permanently lost, see docs/lost-quorum.md`
@@ -8659,11 +7748,6 @@ const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId
         ? undefined
         : { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` };
 };
-/**
- * Classifies the hosts as a whole: without a cluster (`fresh`), in an `unfinished` bootstrap, with an
- * `existing` cluster, or in a contradictory state (`mixed`), which comes with findings. Only the first two
- * can lead to a bootstrap.
- */
 const judgeSituation = (desired, observed) => {
     const evidence = desired.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(desired, observed, member));
     const every = (...kinds) => evidence.every(({ kind }) => kinds.includes(kind));
@@ -8708,10 +7792,6 @@ const judgeSituation = (desired, observed) => {
         ? mixedSituation('some hosts hold etcd data and others do not belong to the same cluster', withMembership(desired, observed, all), situation_ADVICE)
         : mixedSituation(OTHER_ETCD_SUMMARY, all, OTHER_ETCD_ADVICE);
 };
-/**
- * Returns a `mixed` situation if data, a marker or another etcd keeps new hosts from joining a running
- * cluster. Undefined if no cluster answers, or the host of a listed member has a problem too.
- */
 const unfitNewHosts = (desired, observed, evidence) => {
     const { cluster } = observed;
     if (cluster === undefined)
@@ -8745,11 +7825,6 @@ const adviceOnFormerMember = (layout) => {
     return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${setAside}`;
 };
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts';
-/**
- * Marks each host's entry in `evidence` as `foreign` (another etcd is in the way) if its kind is in `kinds`
- * and the host has a conflicting stopped etcd. A new, empty member would take that etcd's place. Returns the
- * same array if nothing is marked.
- */
 const withDormantEtcds = (desired, observed, evidence, kinds, others) => {
     const found = evidence.map((entry) => {
         const member = desired.members.find(({ name }) => name === entry.member);
@@ -8760,11 +7835,6 @@ const withDormantEtcds = (desired, observed, evidence, kinds, others) => {
     });
     return found.some((entry, index) => entry !== evidence[index]) ? found : evidence;
 };
-/**
- * Returns a `mixed` situation if hosts have the bootstrap marker and no data, although the members once
- * formed a cluster. A run that dies late leaves the markers, so hosts that later lose their data seem never
- * to have started. Starting a majority of them empty would destroy every write that the minority has.
- */
 const lostDataDespiteMarker = (desired, observed, evidence) => {
     const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member);
     const lost = desired.members.filter(({ name, peerUrl }) => {
@@ -8780,10 +7850,6 @@ const lostDataDespiteMarker = (desired, observed, evidence) => {
         return undefined;
     return mixedSituation('the members have been a cluster before, and some hosts have lost its data since', withMembership(desired, observed, evidence), situation_ADVICE);
 };
-/**
- * The default advice for each kind of evidence. It never stops an etcd or removes data, because the reader
- * may be wrong about what they are.
- */
 const situation_ADVICE = {
     bare: 'bring its data directory back, or leave it out of hosts',
     marked: 'bring its data directory back, or leave it out of hosts',
@@ -8820,10 +7886,6 @@ const mixedSituation = (summary, evidence, defaults) => ({
         ...(advice && { advice }),
     })),
 });
-/**
- * Appends to each host's description which cluster it is a member of, so that a reader can tell a lost disk
- * from a host of another cluster. Appends nothing if no cluster answers.
- */
 const withMembership = ({ members }, { cluster }, evidence) => {
     if (cluster === undefined)
         return evidence;
@@ -8862,10 +7924,6 @@ var change_change = __webpack_require__(76903);
 
 
 
-/**
- * If this restart is refused, the membership change goes first, because it may remove the obstacle. The
- * exception is a restart without which no new member could connect.
- */
 const restartBeforeMembersChange = (input) => {
     const { applicable, target, observed, addressChanges, moving } = input;
     const change = (0,who_joins_and_leaves/* membershipChange */.pA)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
@@ -8879,7 +7937,6 @@ const restartBeforeMembersChange = (input) => {
         return (0,plan_step/* asInterim */.N5)(step);
     return !(0,plan_step/* isIdle */.xB)(step) && (0,lone_member/* isClosedToPeers */.T)(change.staying, observed) ? step : undefined;
 };
-/** Members connect from their new addresses as soon as the first has moved. */
 const certifyNewAddresses = (input) => {
     const uncertified = (0,new_address/* movedWithoutCertificate */.db)(input.observed, input.addressChanges);
     if (uncertified.length === 0)
@@ -8887,7 +7944,6 @@ const certifyNewAddresses = (input) => {
     const step = planCluster(input);
     return (0,plan_step/* isIdle */.xB)(step) ? (0,plan_step/* finalStep */.xu)((0,new_address/* refusalWithoutCertificate */.Al)(uncertified), input.request) : (0,plan_step/* asInterim */.N5)(step);
 };
-/** Ends the search unless `enableTls` has work. If nothing is left to do, its step is empty. */
 const bootstrapOrRoll = (input) => {
     const { target, observed, moving } = input;
     const step = planCluster(input);
@@ -8908,7 +7964,6 @@ const enableTls = (input) => {
     const { plan, desired } = (0,tls_steps/* planTlsStep */.FA)(reached, withoutLeavingHosts(target, observed), step, now);
     return { ...(0,plan_step/* interimStep */.HL)(plan, desired), logLines };
 };
-/** Plans or refuses a bootstrap, or the next change of a cluster whose members stay the same. */
 const planCluster = (input) => {
     const { target, moving, now, newToken = release_and_token/* NEW_TOKEN */.ny } = input;
     const refuse = (plan) => (0,plan_step/* finalStep */.xu)(plan, target);
@@ -8946,10 +8001,6 @@ const withoutLeavingHosts = ({ members }, observed) => ({
     ...observed,
     hosts: observed.hosts.filter((host) => members.some(({ name }) => name === host.member)),
 });
-/**
- * Plans the change to the first waypoint (a release or a CA step on the way to the inputs) that is not
- * reached yet, or to the last one if all are.
- */
 const planNextWaypoint = (all, observed, options) => {
     for (let index = 0;; index++) {
         const [desired, waypoints] = [all[index], all.slice(index + 1)];
@@ -8986,7 +8037,6 @@ var v2_keys = __webpack_require__(29126);
 
 
 
-/** A row with `owns` applies those parts of the request. The other rows only check or repair. */
 const PHASES = [
     // Interrupted work comes first, because it makes members look lost, or locks this run out.
     { plan: finishDataMoves },
@@ -9020,7 +8070,6 @@ const PHASES = [
     { plan: bootstrapOrRoll, owns: ['members', 'addresses', 'release', 'directories'] },
     { plan: enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
 ];
-/** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 const planNextStep = (inputs, observed, options) => {
     const asked = (0,members_networks/* withSourcesKept */.Xh)((0,rollout/* withoutIneffectiveLimit */.ct)(inputs), observed);
     const step = planOtherOperation(asked, observed, options.now) ??
@@ -9048,13 +8097,7 @@ const planDeployStep = (asked, observed, options) => {
 
 
 
-/** The findings that report a member as down without knowing the cause. */
 const DOWN_KINDS = ['member-down', 'no-quorum', 'restart-while-member-down', 'renewal-while-member-down'];
-/**
- * Reports frozen members and deleted data files. A deploy without changes is refused if its health check is
- * certain to fail. Other deploys only get warnings: they may repair another member, and a member that seems
- * hung may answer again within `health-timeout`.
- */
 const withStuckMembers = (plan, desired, observed) => {
     if (plan.kind === 'blocked')
         return { ...plan, findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed)) };
@@ -9108,10 +8151,7 @@ var unit = __webpack_require__(25427);
 // EXTERNAL MODULE: ./src/plan/adopted/differences.ts
 var differences = __webpack_require__(52851);
 ;// CONCATENATED MODULE: ./src/plan/warnings/open-peer-port.ts
-/**
- * Warns of a peer port at which a client's certificate passes for a member's. That matters only with etcd's
- * users and roles: without them, such a certificate may do everything at the client port too.
- */
+
 
 
 
@@ -9121,22 +8161,14 @@ var differences = __webpack_require__(52851);
 
 
 const LIMITS = [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1];
-/**
- * Returns the warning for a cluster with users whose peer port stays open to clients. There is none if
- * `etcd-args` has decided that, or cannot change it.
- */
 const openPeerPortWarnings = (desired, observed) => {
     const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined;
     if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name)))
         return [];
     const name = nameToAllow(desired, observed);
     // `etcd-args` takes no blanks.
-    return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`);
+    return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), (0,flag_advice/* settingFlags */.K)([peer_names/* ALLOWED_CN */.Dz], `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`));
 };
-/**
- * Returns the one common name that all members have, or get with `tls`; empty if there is none, or the flag
- * would not help.
- */
 const nameToAllow = (desired, { hosts }) => {
     const members = hosts
         .filter(({ hasMemberData }) => hasMemberData)
@@ -9164,10 +8196,7 @@ const nameToAllow = (desired, { hosts }) => {
 // EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
 var weak_settings = __webpack_require__(34451);
 ;// CONCATENATED MODULE: ./src/plan/warnings/weaknesses.ts
-/**
- * Warns of what weakens a member. The warnings follow from the settings that it runs with, or will run with
- * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
- */
+
 
 
 
@@ -9190,10 +8219,6 @@ const ownLayoutWarnings = (desired, observed, member) => {
             : ['its sandbox does not protect home directories, because one of its directories is among them'];
     return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).known), ...sandbox];
 };
-/**
- * Returns warnings on the weaknesses that a member will have after a deploy, without its name. Only this
- * action's unit is checked for a sandbox. A new member in another tool's layout gets no warning.
- */
 const weaknessesOfMember = (desired, observed, member) => {
     const host = (0,state_hosts/* hostOf */.w)(observed, member);
     if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.ownLayout)
@@ -9207,7 +8232,7 @@ const weaknessesOfMember = (desired, observed, member) => {
 const withWeaknesses = (plan, desired, observed) => {
     if (desired.operation !== 'deploy')
         return plan;
-    const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => `${member.name}: ${text}`));
+    const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => (0,member_sentence/* ofMember */.mB)(member.name, text)));
     const warnings = [
         ...ofMembers,
         ...openPeerPortWarnings(desired, observed),
@@ -9246,9 +8271,7 @@ const withWeaknesses = (plan, desired, observed) => {
 
 
 
-/** Returns the plan of a whole run. Pure. Throws Failure if the inputs contradict each other. */
 const makePlan = (asked, observed, options) => planRun(asked, observed, options).plan;
-/** Returns the plan of a whole run, with the target and the log lines of its first step. */
 const planRun = (asked, seen, options) => {
     const observed = (0,downgrade/* withoutOurDowngrade */.u$)(sortObserved(asked, seen));
     const early = (0,guards/* refusalByGuards */._)(asked, observed) ??
@@ -9257,21 +8280,10 @@ const planRun = (asked, seen, options) => {
     if (early)
         return { plan: early, target: { ...asked, waypoints: [], isFinal: false }, logLines: [] };
     const first = planNextStep(asked, observed, options);
-    const checked = (0,release_and_token/* blockNewRisks */.G6)((0,lost_quorum/* withRecoveryOptions */.O_)(first.plan, asked, observed), asked, observed);
-    const plan = (0,unfinished_restore/* withUnfinishedRestore */.kQ)(withStuckMembers(checked, asked, observed), observed);
-    const withAdvice = (whole) => ({
-        ...first,
-        plan: withRecordedArgs((0,hidden_edits/* withHiddenEdits */.s)(whole, observed), asked, observed),
-    });
-    if (plan.kind === 'blocked')
-        return withAdvice(plan);
-    const step = {
-        plan: withClientNotes(withWeaknesses((0,dropped_flags/* withDroppedFlags */.u)(plan, asked, observed), asked, observed), asked, observed),
-        target: first.target,
-        observed,
-    };
-    return withAdvice((0,empty_hosts/* blockEmptyHosts */.k)(planToTheEnd(asked, step, options), asked));
+    const context = { target: first.target, options };
+    return { ...first, plan: PASSES.reduce((plan, pass) => pass(plan, asked, observed, context), first.plan) };
 };
+const ifReady = (pass) => (plan, ...rest) => plan.kind === 'ready' ? pass(plan, ...rest) : plan;
 const withClientNotes = (plan, asked, observed) => {
     const { clients = [] } = asked.certificates;
     const notes = [
@@ -9280,11 +8292,26 @@ const withClientNotes = (plan, asked, observed) => {
     ];
     return notes.length === 0 ? plan : { ...plan, notes: [...(plan.notes ?? []), ...notes] };
 };
-/**
- * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
- * no forecast is possible, or a step repeats. A refused step refuses the whole run, but is only a warning
- * after a repair.
- */
+const PASSES = [
+    // Refusals of the first step. They judge the hosts as they are, so they never see a forecast. The first
+    // refusal provides the summary, and a lost quorum matters more than a flag.
+    lost_quorum/* withRecoveryOptions */.O_,
+    release_and_token/* blockNewRisks */.G6,
+    // These explain or replace the findings above. A restore is last, because it also explains stuck members.
+    withStuckMembers,
+    (plan, _, observed) => (0,unfinished_restore/* withUnfinishedRestore */.kQ)(plan, observed),
+    // Warnings and notes, in the order in which they are printed. They must be on the first step before it is
+    // copied into `steps`.
+    ifReady(dropped_flags/* withDroppedFlags */.u),
+    ifReady(withWeaknesses),
+    ifReady(withClientNotes),
+    ifReady((plan, asked, observed, { target, options }) => planToTheEnd(asked, { plan, target, observed }, options)),
+    // Any step may create a cluster or remove a member, so this needs all of them.
+    empty_hosts/* blockEmptyHosts */.k,
+    // Advice for adopted members comes last, because it completes the findings and warnings of every step.
+    (plan, _, observed) => (0,hidden_edits/* withHiddenEdits */.s)(plan, observed),
+    withRecordedArgs,
+];
 const planToTheEnd = (inputs, first, options) => {
     const steps = [first];
     const endOpen = (openEnd) => ({ ...joinSteps(steps), openEnd });
@@ -9325,7 +8352,6 @@ const withRemaining = (plan, { rollout }) => rollout === undefined
 const isSameWork = (a, b) => (0,digest/* workFingerprint */.Y3)(a.plan.stages) === (0,digest/* workFingerprint */.Y3)(b.plan.stages) &&
     isSameWaypoint(a.target, b.target) &&
     [peer_names/* ALLOWED_CN */.Dz, upgrade_flags/* SNAPSHOT_COUNT */.DR.name].every((flag) => (0,cluster_desired/* lastFlag */.p3)(a.target.etcd.args, flag) === (0,cluster_desired/* lastFlag */.p3)(b.target.etcd.args, flag));
-/** Checks whether a step restores or replaces a member that is down, or completes an interrupted change. */
 const isRepair = ({ plan: { stages }, observed: { hosts, cluster } }) => (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers', 'revert-authentication', 'cancel-downgrade', 'take-out', 'readdress')
     .length > 0 ||
     cluster?.members.some(({ isLearner }) => isLearner) === true ||
@@ -9345,7 +8371,6 @@ const refusalOfLaterStep = (refusal, before) => ({
     ...refusal,
     summary: `step ${before.length + 1} of this run would be refused: ${refusal.summary}`,
 });
-/** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...following]) => {
     const { brief, followedBy = [], ...plan } = first.plan;
     const summaries = [plan.summary, ...followedBy];
@@ -9367,16 +8392,11 @@ const joinSteps = ([first, ...following]) => {
 const isSameWaypoint = (a, b) => a.release.version === b.release.version &&
     a.tlsStep === b.tlsStep &&
     a.certificates.caChange?.step === b.certificates.caChange?.step;
-/**
- * Returns a plan's first step as it is shown and compared: `steps[0]` if it has steps, else the plan itself
- * without unit texts and with the release and members of `target`.
- */
 const firstStep = ({ kind, units, steps, openEnd, remaining, brief, followedBy, ...step }, target) => steps?.[0] ?? {
     ...step,
     version: target.release.version,
     members: target.members.map(({ name, peerUrl }) => `${name}=${peerUrl}`),
 };
-/** Sorts what was observed, so that the order of answers does not matter. Hosts follow the inputs. */
 const sortObserved = (desired, observed) => {
     const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired);
     const places = new Map(members.map(({ name }, place) => [name, place]));
@@ -9409,7 +8429,6 @@ const sortObserved = (desired, observed) => {
         ...(offlineData && { offlineData: byMember(offlineData) }),
     };
 };
-/** The order does not depend on the locale. */
 const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : keyOf(a) > keyOf(b) ? 1 : 0));
 
 
@@ -9446,10 +8465,6 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35878);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(61114);
 /* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(93752);
-/**
- * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
- * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
- */
 
 
 
@@ -9471,10 +8486,6 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 
 
-/**
- * Plans a joiner's host in another tool's layout: with the unit that it has, or with files like a running
- * member's. Findings say what prevents that. Undefined if it gets this action's layout.
- */
 const planSetup = (desired, observed, joiner) => {
     const { member, joinFlags, now } = joiner;
     const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
@@ -9508,7 +8519,6 @@ const planSetup = (desired, observed, joiner) => {
         ],
     };
 };
-/** Reports a new member whose certificate names no user, as where each member has a name of its own. */
 const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) => {
     const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT);
     const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
@@ -9518,11 +8528,6 @@ const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) =>
         next: `first deploy without this host, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}: { root: true } in users; or set etcd-user and etcd-password`,
     });
 };
-/**
- * Returns the directories that a new member needs, and their parents: its data directories, and those in
- * `more` that exist on the host of `model`, the member whose setup is copied. Each directory gets the owner
- * and mode that it has on that host, or else a default.
- */
 const foldersForNewMember = (model, layout, more) => {
     const { serviceUser, adopted } = layout;
     const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .dataFolders */ .ij)(layout);
@@ -9537,10 +8542,6 @@ const foldersForNewMember = (model, layout, more) => {
         return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
     });
 };
-/**
- * Plans to join a member with the unit and files that another tool has put on its host, plus a drop-in for
- * the first start. Returns findings too if those files do not fit.
- */
 const planJoinUnderExistingUnit = (desired, observed, joiner) => {
     const { host, model, joinFlags } = joiner;
     const { layout, override, config } = host.adopted;
@@ -9598,7 +8599,6 @@ const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model
     return [...new Set(reasons)];
 };
 const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), 'peer-cert-file')) || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), 'peer-auto-tls');
-/** etcdadm leaves `initial-cluster` like this on a member that bootstrapped a cluster by itself. */
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
 const setupDifferences = ({ release }, { name }, { layout, copy }) => {
     const listed = (files) => files.map(({ path }) => path).join(', ');
@@ -9620,7 +8620,6 @@ const setupDifferences = ({ release }, { name }, { layout, copy }) => {
         ];
     return details.flatMap(([aspect, detail]) => detail === '' ? [] : { member: name, aspect, removedBy: 'start', detail });
 };
-/** Records a digest of each copied unit and config file, so that an approval of the plan covers them. */
 const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({ path, content }) => ({
     member: name,
     path,
@@ -9628,10 +8627,6 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
     after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_6__/* .sha256 */ .sc)(content),
     diff: [],
 }));
-/**
- * Reports members that another tool has set up, unless their data has this cluster's ID and the ID of the
- * member that is listed at their peer URL.
- */
 const unprovenMemberFindings = (observed, members) => members.flatMap((member) => {
     const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
     const { cluster } = observed;
@@ -9645,7 +8640,6 @@ const unprovenMemberFindings = (observed, members) => members.flatMap((member) =
         next: 'check its line in hosts, and choose the cluster with service-name or peer-port',
     };
 });
-/** Warns of each new member that must listen on every interface, although another member does not. */
 const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }) => {
     const host = hosts.find((one) => one.member === member.name);
     const isBlank = host !== undefined && host.service.unit === undefined;
@@ -9720,23 +8714,16 @@ const membershipWarnings = (observed, change) => {
 
 
 
-/** Returns undefined if nothing is at the path, or if the observation did not include the path. */
 const pathFactAt = (host, path) => host?.paths?.find((fact) => fact.path === path);
-/** An owner or group without a name becomes root, because its ID means nothing on another host. */
 const withPortableOwner = ({ path, mode, owner, group }) => {
     const named = (name) => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name);
     return { path, mode, owner: named(owner), group: named(group) };
 };
-/** An empty `caPem` skips the trust check. */
 const isCertificateValidFor = (member, pem, caPem, now) => {
     const x509 = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem)?.x509;
     const named = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address);
     return named !== undefined && ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
 };
-/**
- * Returns a new member's certificate, key and CA paths for each of its client and peer ports that has a
- * certificate. `pem` and `caPem` are those of the member that it is set up like.
- */
 const tlsFilesByPort = ({ model: { host }, layout: { adopted: { files }, }, }) => ['server', 'peer']
     .map((port) => ({
     role: `${port}Certificate`,
@@ -9747,16 +8734,10 @@ const tlsFilesByPort = ({ model: { host }, layout: { adopted: { files }, }, }) =
     pem: host.files[`${port}Certificate`]?.text ?? '',
 }))
     .filter(({ certificate }) => certificate.path !== '');
-/** Keeps the last item for each key. */
 const uniqueBy = (all, keyOf) => [
     ...new Map(all.map((one) => [keyOf(one), one])).values(),
 ];
-/** An existing certificate and key are never replaced, because other programs may use them. */
 const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
-/**
- * Returns the certificates and keys that a new member's host lacks, each with its request, owner and mode.
- * Unlike the key of the member that it is set up like, a new key is never readable by everybody.
- */
 const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
     const asked = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
     if (asked === undefined || hasCertificateAndKey(request.host, port))
@@ -9766,7 +8747,6 @@ const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ ce
     const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key;
     return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: asked };
 });
-/** A config file that cannot be edited is returned with empty content. */
 const rewrittenStartFiles = ({ model: { host }, flags }) => {
     const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host);
     const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .nextStartSettings */ .rN)(host);
@@ -9787,10 +8767,6 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
         }),
     ];
 };
-/**
- * Plans the users, binary, certificates and files that make a blank host like the host of a running adopted
- * member. The users include the owners of `folders`, which are created on the blank host.
- */
 const planFilesOfBlankHost = (request, folders) => {
     const { model, host, layout, flags } = request;
     const pairs = certificatesToIssue(request);
@@ -9822,10 +8798,6 @@ const planFilesOfBlankHost = (request, folders) => {
         files,
     };
 };
-/**
- * Returns the reasons why a running member's unit and config files cannot be copied and edited to start a new
- * member, as clauses.
- */
 const whyNotCopyable = ({ model: { host }, flags }) => [
     ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startsEtcd */ .eR)(host), 'its unit starts a script'),
     ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
@@ -9834,7 +8806,6 @@ const whyNotCopyable = ({ model: { host }, flags }) => [
     ...flags.flatMap(({ name, value }) => ((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value) ? [] : `--${name} has special characters`)),
     ...(host.paths ?? []).flatMap(({ path, isUnsafe }) => isUnsafe ? `${path} is behind a link that a user can change` : []),
 ];
-/** Returns the reason as a clause, or undefined if this run can issue the certificate. */
 const whyCertificateNotIssuable = (request, { pem, caPem, certificate, key, ca }) => {
     const { issuerPem, caPem: given } = request.desired.certificates;
     const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
@@ -9900,10 +8871,6 @@ const blankHostFindings = (request) => {
     ];
     return uniqueBy(findings, ({ problem }) => problem);
 };
-/**
- * Returns the facts that a blank host will have once it runs its new member, with files made from those of a
- * running one. Later steps of the run are planned from them.
- */
 const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, flags: inEnvironment }) => {
     const { adopted: { configChangedSince, ...adopted }, environment, process, } = model.host;
     const { version } = desired.release;
@@ -9975,10 +8942,6 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 /* harmony import */ var _pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48436);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(77913);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
-/**
- * Derives the places and settings of a new member from a running member of another tool, its model. A second
- * member shows which names belong only to the model.
- */
 
 
 
@@ -9994,11 +8957,6 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 
 
 
-/**
- * Chooses the member that new ones are set up like: the first in `hosts` that another tool has set up under
- * the requested service name, runs with data, and is not still joining. The next such member comes with it,
- * to show which names differ between members.
- */
 const chooseModelMember = (desired, hosts) => {
     const [host, second] = hosts
         .filter(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)
@@ -10008,18 +8966,10 @@ const chooseModelMember = (desired, hosts) => {
     const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ name }) => name === host?.member);
     return host && member && { member, host, second };
 };
-/** The map is keyed by setting name. A setting whose value is unknown is empty. */
 const nextStartSettings = (host) => new Map((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.map(({ name, value = '' }) => [name, value]));
-/** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
 const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host).units).program !== '' ||
     (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdCommand */ .Ij)((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? []) !== undefined;
-/** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
 const usesDiscovery = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
-/**
- * Adapts a file name or common name of the member `from` to the member `to`. It replaces only the part that
- * differs from `ofSecond`, the same name on a second member: beside `peer-b.pem`, `peer-a.pem` becomes
- * `peer-NAME.pem`.
- */
 const renamedForMember = (text, ofSecond, from, to) => {
     if (text === ofSecond)
         return text;
@@ -10042,10 +8992,6 @@ const FILE_FLAGS = {
     peerKey: 'peer-key-file',
 };
 const ROLES = Object.keys(FILE_FLAGS);
-/**
- * Returns the layout of the running member `model` for a new member, with the data directories of `desired`.
- * TLS files whose names vary between members are named after the new member.
- */
 const layoutForNewMember = ({ layout: { dataDir, walDir } }, model, member) => {
     const { layout } = model.host.adopted;
     const places = layout.adopted;
@@ -10065,18 +9011,12 @@ const layoutForNewMember = ({ layout: { dataDir, walDir } }, model, member) => {
     return { ...layout, dataDir, walDir, adopted };
 };
 const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
-/**
- * Returns the IP addresses of a new member: its address if that is one, or else those that its name resolves
- * to on its host, except loopback. Debian resolves a host's own name to 127.0.1.1.
- */
 const reachableAddresses = ({ address }, host) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(one));
-/** Returns the addresses that a running member listens at, other than loopback and every interface. */
 const boundAddresses = (host) => ['listen-client-urls', 'listen-peer-urls']
     .flatMap((flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)((host && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host)) ?? [], flag))
     .map(({ address }) => address)
     .filter((address) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(address) && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .isEveryAddress */ .SW)(address));
 const addressOfSameFamily = (theirs, addresses) => addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0];
-/** Returns the addresses that `listen=` and `peer=` give a flag of URLs; undefined if they give none. */
 const givenAddressesFor = (member, flag) => {
     const standIn = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .standInAddress */ .ek)(member);
     if (!flag.startsWith('listen-'))
@@ -10087,7 +9027,6 @@ const givenAddressesFor = (member, flag) => {
         return (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .bindAddresses */ .Yu)(member).peer.slice(0, 1);
     return standIn === undefined ? undefined : [standIn];
 };
-/** Returns URLs like another member's, at these addresses. One on loopback stays, unless all are taken. */
 const urlsAtGiven = (url, addresses) => {
     if (!url.startsWith('http') || !URL.canParse(url))
         return [url];
@@ -10098,10 +9037,6 @@ const urlsAtGiven = (url, addresses) => {
             : [url];
     return addresses.map((address) => (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .withAddress */ .pX)(url, address));
 };
-/**
- * Rewrites another member's URL flag for a new member: each host other than loopback or a wildcard becomes
- * the new member's. A listen flag gets one of `addresses`, or 0.0.0.0 if there is none.
- */
 const urlsForNewMember = (member, addresses, { name, value }) => {
     const given = givenAddressesFor(member, name);
     if (given)
@@ -10122,10 +9057,6 @@ const urlsForNewMember = (member, addresses, { name, value }) => {
     const everywhere = (url) => urls.find((one) => one === `${url.split('//')[0]}//0.0.0.0${portOf(url)}`);
     return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',');
 };
-/**
- * Returns the flags in which a new member differs from `model`, the running member that it is set up like:
- * name, URLs, directories and TLS files. `initial-cluster` and its state are not included.
- */
 const flagsDifferingFromModel = (model, member, host, layout) => {
     const settings = nextStartSettings(model.host);
     const urls = [...settings].filter(([name]) => /^(?:listen|advertise)-.*-urls$/.test(name));
@@ -10141,10 +9072,6 @@ const flagsDifferingFromModel = (model, member, host, layout) => {
         ...ROLES.map((role) => ({ name: FILE_FLAGS[role], value: layout.adopted.files[role].path })),
     ].filter(({ name, value }) => value !== (settings.get(name) ?? ''));
 };
-/**
- * Requests a certificate like a running member's, with the new member's names and addresses. The inputs add
- * SANs and may set subject and key type. Undefined if the model's certificate is unreadable.
- */
 const certificateRequestForNewMember = (desired, { member: from, host, second }, { member, host: blank }, role) => {
     const [leaf, other] = [host, second].map((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .readCertificate */ .w$)(one?.files[role]?.text ?? ''));
     if (leaf === undefined)
@@ -10179,22 +9106,12 @@ const unitValues = ({ service, adopted: { layout } }, key) => {
     return (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__/* .valuesInEffect */ .Tn)(service.unit?.text ?? '', key).map((value) => value.replace(/%([nNpi])/g, (_, letter) => specifiers[letter]));
 };
 const unitPaths = (host, key) => unitValues(host, key).map((value) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(value.replace(/^-/, '')));
-/** Returns the paths of a member's environment files, which may be missing. */
 const environmentPaths = (host) => unitPaths(host, 'EnvironmentFile');
-/**
- * Returns the files that configure the start of another tool's member, including those that this action
- * added: its `configs`, and as `units` its drop-ins followed by its unit. Drop-ins for all services are left
- * out.
- */
 const startFiles = (host) => {
     const { units, configs = [] } = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host);
     // A distribution installs some drop-ins for all services.
     return { configs, units: units.filter(({ path }) => !path.includes('/service.d/')).reverse() };
 };
-/**
- * Returns the binaries and files that a member needs to start, other than etcd and its certificates, keys and
- * CA files. They are not copied, so a new host must have them already.
- */
 const prerequisitePaths = (host) => {
     const { program, layout } = host.adopted;
     const commands = ['ExecStartPre', 'ExecStart', 'ExecStartPost'].flatMap((key) => unitValues(host, key).flatMap((line) => /^[+!]*(\/\S+)/.exec(line)?.[1] ?? []));
@@ -10204,11 +9121,7 @@ const prerequisitePaths = (host) => {
         .flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? []);
     return [...new Set([...commands, ...files])].filter((path) => path !== program.path && path !== layout.adopted?.program);
 };
-/**
- * Includes the parent of a separate WAL directory, because etcd creates the WAL directory there by a rename.
- */
 const dataFolders = ({ dataDir, walDir }) => walDir === '' ? [dataDir] : [dataDir, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(walDir)];
-/** Each parent directory comes before its children. */
 const withParents = (folders) => {
     const chain = (path) => /^\/./.test(path) ? [...chain((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(path)), path] : [];
     return [...new Set(folders.flatMap(chain))];
@@ -10227,10 +9140,6 @@ const fileFolders = (host) => {
     ];
 };
 const questionsAboutPaths = (kind, paths) => [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }));
-/**
- * Returns, for each host, the paths that an observation must read before a new member can be set up like a
- * running adopted member. All lists are empty if every member has data, or if no such member runs.
- */
 const pathQuestions = (desired, hosts) => {
     const joinsOn = ({ member, hasMemberData }) => desired.members.find(({ name }) => name === member && !hasMemberData);
     const model = hosts.some(joinsOn) ? chooseModelMember(desired, hosts) : undefined;
@@ -10299,7 +9208,6 @@ var plan = __webpack_require__(48720);
 
 
 
-/** Reports each name of a new or moving member once, with the hosts that cannot resolve it. */
 const unresolvedNameFindings = ({ members }, { unresolvedNames = [] }) => members.flatMap((member) => [...new Set([member.address, (0,addresses/* peerAddressOf */.uN)(member)])].flatMap((name) => {
     const failed = unresolvedNames.filter((lookup) => lookup.name === name);
     const hosts = failed.map((lookup) => `${lookup.member}${lookup.timedOut ? ' (the lookup timed out)' : ''}`);
@@ -10349,10 +9257,6 @@ var new_address = __webpack_require__(78604);
 
 
 const routesFrom = ({ networks }, { name }) => networks?.find(({ member }) => member === name)?.routes ?? [];
-/**
- * Returns the inputs with the addresses that each member's certificate must keep, because its host connects
- * from them to where another member is, or will be. No address is added on the word of a host alone.
- */
 const withSourcesKept = (asked, observed) => {
     if (observed.networks === undefined)
         return asked;
@@ -10370,10 +9274,6 @@ const withSourcesKept = (asked, observed) => {
     return (0,cluster_desired/* withMembersReplaced */.U7)(asked, everyone.map(withSources));
 };
 const getsOtherAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
-/**
- * Reports what is wrong with the members' addresses: a host lacks one, another tool's member does not have
- * those of `listen=` or `peer=`, or members could not connect. Call `withSourcesKept` first.
- */
 const networkFindings = (desired, observed) => {
     const isTheirs = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w)(observed, member));
     const ours = desired.members.filter((member) => !isTheirs(member));
@@ -10398,10 +9298,6 @@ const networkFindings = (desired, observed) => {
             : about(ours, (member) => sourceFindings(desired, observed, member, desired.members, { mayMove: true }))),
     ];
 };
-/**
- * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses.
- * `planSetup` does that for a blank host in another tool's layout, whose flags only it knows.
- */
 const firstStartFindings = (desired, member, host, isTheirs) => {
     if (host.addresses === undefined || host.runBy !== undefined)
         return [];
@@ -10426,10 +9322,6 @@ const listenFindings = (member, host) => {
         }),
     ];
 };
-/**
- * Reports a member in this action's layout whose other listeners take the socket of `local-http-listener`.
- * etcd shares a socket between two schemes only if both URLs spell its address alike.
- */
 const localListenerFindings = (desired, member) => {
     const { localHttpListener, clientPort } = desired.etcd;
     if (!localHttpListener || (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
@@ -10445,10 +9337,6 @@ const uncoveredRoutes = (observed, member, names, peers) => {
     const targets = peers.filter(({ name }) => name !== member.name).map(addresses/* peerAddressOf */.uN);
     return routesFrom(observed, member).filter(({ to, from }) => targets.includes(to) && !names.includes(from));
 };
-/**
- * Returns a route over which `peers` are sure to reject a certificate with `names`. They see another address
- * if the host is behind NAT, and look up DNS names, so nothing is sure in those cases.
- */
 const rejectedRoute = (observed, member, names, peers) => {
     const isLookedUp = names.some((name) => name !== 'localhost' && !(0,cluster_member/* isIpAddress */.oX)(name));
     const lacksOwnAddress = routesFrom(observed, member).some(({ to, from }) => to === (0,addresses/* peerAddressOf */.uN)(member) && from !== to);
@@ -10456,13 +9344,7 @@ const rejectedRoute = (observed, member, names, peers) => {
         return undefined;
     return uncoveredRoutes(observed, member, names, peers)[0];
 };
-/** Checks whether these flags make a member accept its peers from any address. */
 const skipsSourceCheck = (flags) => flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false');
-/**
- * Reports an address from which a member's host connects to `peers`, if its certificate would lack it. With
- * `mayMove`, the advice also offers it as the peer address. That is no help during a join: a member that
- * leaves keeps its peer URL, and one that joins may need both networks.
- */
 const sourceFindings = (desired, observed, member, peers, { mayMove = false } = {}) => {
     const { members, certificates, etcd } = desired;
     const { dns, ips } = (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates }).sans;
@@ -10480,10 +9362,6 @@ const sourceFindings = (desired, observed, member, peers, { mayMove = false } = 
     ];
 };
 const rejectionOf = ({ to, from }) => `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`;
-/**
- * Reports members that could not connect while new ones join: `old` ones with the certificates that they have
- * now, and `coming` ones with those that they get. A learner that rejects the leader never catches up.
- */
 const joinSourceFindings = (desired, observed, old, coming) => {
     const withTls = coming.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
     const ofOld = (member) => {
@@ -10572,19 +9450,10 @@ const theirAddressFindings = (member, host) => {
 
 
 
-/**
- * Checks whether a member that gets a new address or port could still serve at its listed address: it is up,
- * or its host still has that address.
- */
 const hasOldAddress = (observed, { member, row, up }) => {
     const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row);
     return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
 };
-/**
- * Refuses new addresses if a member has another name in `hosts`, is marked to leave, or keeps an old address
- * that its new certificate would lack. Its host still connects from the old address, which peers check
- * against the certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
- */
 const refusalOfMoving = (desired, observed, moved) => {
     const findings = [
         ...moved.flatMap(otherNameFindings),
@@ -10640,10 +9509,6 @@ const withOldAddresses = (desired, moved) => ({
         return was ? atListedAddress(was) : member;
     }),
 });
-/**
- * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
- * too: once another member has moved, its host connects to that one from there.
- */
 const atListedAddress = ({ member, row, was }) => {
     const listed = { ...(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row), name: member.name, ssh: member.ssh };
     if (was === undefined)
@@ -10661,7 +9526,6 @@ const atListedAddress = ({ member, row, was }) => {
     };
 };
 const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
-/** Returns the moved members with `listen=` or `peer=` whose certificates lack their new peer address. */
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
     ? []
     : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
@@ -10674,10 +9538,6 @@ const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MO
         advice: { asBefore: ['hosts'], set: { 'ca-rotation': 'finish' }, isFirst: true },
     })),
 });
-/**
- * Returns `observed` with the moved members listed at their new peer URLs, as they will be after their
- * restart.
- */
 const withNewAddresses = (observed, moved) => observed.cluster === undefined || moved.length === 0
     ? observed
     : {
@@ -10690,11 +9550,6 @@ const withNewAddresses = (observed, moved) => observed.cluster === undefined || 
             }),
         },
     };
-/**
- * Refuses the run if a stopped host has a copy of another member's data, for example from a cloned disk. etcd
- * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
- * writes could be lost.
- */
 const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
 const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
     const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
@@ -10711,7 +9566,6 @@ const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPAC
         },
     ];
 });
-/** Returns a clause on whose data a host has a copy of; undefined unless that member is also elsewhere. */
 const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
     if (dataOf === undefined)
         return undefined;
@@ -10760,27 +9614,13 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 
 
 
-/**
- * Returns the members whose raft uses a different set of members than the member list has, which is a bug in
- * etcd 3.6. While such a member exists, two majorities are possible, and each accepts writes that the other
- * never gets.
- */
 const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
     ? []
     : hosts.flatMap((host) => {
         const found = isStillListed(host, cluster) && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .findRaftMismatch */ .bb)(host.member, host.raftMembers, cluster.members);
         return found && found.works === 'no' ? [found] : [];
     });
-/**
- * A removed member's raft differs from the member list too, but that member exits by itself. Returns true if
- * the member's ID is unknown.
- */
 const isStillListed = ({ dataOf }, { members }) => dataOf === undefined || members.some(({ id }) => id === dataOf.memberId);
-/**
- * Plans or refuses to replace one member whose raft uses an outdated member list, an interrupted replacement
- * first. `desired` is the inputs for that step alone. Undefined if no member is affected, or no single
- * bootstrapped cluster answers.
- */
 const planOutdatedListRepair = (asked, observed, now) => {
     const old = membersWithOutdatedList(observed);
     const { cluster, hosts } = observed;
@@ -10840,7 +9680,6 @@ const waitingFinding = ({ member, says }) => ({
     next: 'deploy repairs it once the other problems are fixed; until then do not restart, add or remove any member',
 });
 const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
-/** Finds a member that was removed from the list, or added to it, and has yet to join as a voter. */
 const unfinishedRepair = (desired, observed, everyone) => {
     const roles = everyone.map((member) => (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
     return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
@@ -10859,7 +9698,6 @@ const notInHostsFinding = (row) => ({
     problem: 'is in the member list but not in hosts, and a repair must check all members',
     next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member remove ${row.id}`}`,
 });
-/** The manual steps are for a cluster in which no correct member answers. */
 const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
     const { dataDir, serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .layoutOf */ .aH)(desired, { name: member });
     return {
@@ -10949,7 +9787,6 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 
 
 
-/** Finds every reason why members cannot be added, removed or moved now. */
 const memberChangeFindings = (desired, observed, { staying, joining, leaving, findings, serving = [], asked }) => {
     const coming = joining.map(({ member }) => member);
     const old = [...staying, ...serving];
@@ -10984,10 +9821,6 @@ const quorumFindings = ({ cluster }, change) => {
         next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
     });
 };
-/**
- * Adding a member on another host would leave it unable to start if this member accepts peers only on
- * loopback.
- */
 const localPeerFindings = (observed, member, coming) => {
     if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_14__/* .isLocalUrl */ .Lr)(peerUrl)))
         return [];
@@ -11000,7 +9833,6 @@ const localPeerFindings = (observed, member, coming) => {
         next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
     });
 };
-/** etcd itself adds no member while one is down. */
 const stayingMemberFindings = (desired, observed, member) => {
     const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name);
     const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
@@ -11031,10 +9863,6 @@ const trustFindings = (desired, observed, member, remedy) => {
         ...remedy,
     });
 };
-/**
- * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
- * is to deploy once with the previous CA.
- */
 const adviceOnNewCa = (old, joining) => {
     const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined);
     if (listed.length === 0) {
@@ -11053,7 +9881,6 @@ const adviceOnNewCa = (old, joining) => {
         `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`;
     return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } };
 };
-/** `--initial-cluster` could not tell a new member from a serving member with the same name. */
 const takenNameFindings = (coming, leaving) => coming
     .filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
     .map((member) => ({
@@ -11062,7 +9889,6 @@ const takenNameFindings = (coming, leaving) => coming
     problem: 'has the name of a running member that will be removed',
     next: 'give it another name: write name=NAME after its address',
 }));
-/** New members begin with the running release, so `etcd-args` and `archive` must fit that release. */
 const joinReleaseFindings = (desired, asked) => {
     const { archive, version } = desired.release;
     if (['', version].includes(asked))
@@ -11078,11 +9904,6 @@ const joinReleaseFindings = (desired, asked) => {
         }),
     ];
 };
-/**
- * Plans or refuses the step that only makes the member list match `hosts`, after a snapshot if wanted.
- * Members that are down go first, which weakens nothing. New ones then join as learners. Members that serve
- * go last. `desired` is its target.
- */
 const planMembers = (asked, observed, change, now) => {
     const { staying, joining, leaving } = change;
     const stop = (plan) => ({ plan, desired: asked });
@@ -11172,10 +9993,6 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
     const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_13__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
     return { member, host, unit, differences };
 };
-/**
- * Returns the release that the members run. If they differ, it returns the oldest if `version` is set,
- * because an upgrade may be under way, or if a downgrade is, and otherwise findings.
- */
 const runningRelease = (asked, observed) => {
     const { release } = asked;
     const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_31__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_32__/* .servedVersion */ .aw)(host, observed.cluster)));
@@ -11242,10 +10059,6 @@ const targetForNewMembers = (asked, version, oldHosts, now) => {
 
 
 
-/**
- * Decides whether a host has its member in the running cluster (`taken`), or needs one added or replaced (a
- * `Joining`). Returns `unclear` if the host has data or an etcd that the member list does not explain.
- */
 const hostRole = (desired, observed, cluster, member) => {
     const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
     const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
@@ -11273,7 +10086,6 @@ const hostRole = (desired, observed, cluster, member) => {
         replaces: replacedMember(row),
     };
 };
-/** Checks whether the host's unit belongs to this cluster: its `--initial-cluster` names a present member. */
 const isUnitOfCluster = (host, { members }) => {
     const named = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
     const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
@@ -11285,10 +10097,6 @@ const replacedMember = ({ id, isLearner }) => ({
     listed: true,
     votes: !isLearner,
 });
-/**
- * Returns a `Joining` for a host whose data is damaged, a learner's or a removed member's, if it may join.
- * Otherwise `taken` if a voter is listed at its peer URL, even with foreign data, or else `unclear`.
- */
 const roleOfHostWithData = (host, cluster, member, row) => {
     const { dataOf, damaged } = host;
     // Data of another cluster is never replaced, because somebody may need it.
@@ -11321,17 +10129,10 @@ const roleOfHostWithData = (host, cluster, member, row) => {
         ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
         : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) };
 };
-/**
- * Returns the members that are removed before any is added: those that are replaced, or leave and are down.
- */
 const removedFirst = ({ joining, leaving, }) => [
     ...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
     ...leaving.filter(({ listed, up }) => listed && !up),
 ];
-/**
- * Works out which members stay, join and leave. Returns undefined if none joins or leaves, no single cluster
- * answers, a bootstrap is unfinished, or `hostRole` finds a host `unclear`.
- */
 const membershipChange = (desired, observed) => {
     const { cluster, hosts } = observed;
     const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
@@ -11362,7 +10163,6 @@ const membershipChange = (desired, observed) => {
         ],
     };
 };
-/** A wrong `ssh=` would stop the wrong etcd. */
 const wrongHostFindings = (observed, cluster, member) => {
     const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
     const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
@@ -11381,7 +10181,6 @@ const wrongHostFindings = (observed, cluster, member) => {
         },
     ];
 };
-/** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
 const removalByLeave = (observed, cluster, member) => {
     const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
     if (row !== undefined) {
@@ -11396,7 +10195,6 @@ const removalByLeave = (observed, cluster, member) => {
     const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
     return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }];
 };
-/** The host of a pruned member is not touched. */
 const removalByPrune = (observed, row) => ({
     ...listedState(observed, row),
     member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfRow */ .I6)(row),
@@ -11409,10 +10207,6 @@ const listedState = (observed, row) => ({
     votes: !row.isLearner,
     up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
 });
-/**
- * Refuses a bootstrap if `prune` is set, or a host marked `leave` has traces of an etcd. Both imply a cluster
- * that just does not answer, and a new one would serve without its keys.
- */
 const refusalOfBootstrap = (desired, observed) => {
     const findings = [...leavingHostFindings(desired, observed), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(desired.prune === true, PRUNE)];
     return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
@@ -11437,7 +10231,6 @@ const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatM
         },
     ];
 });
-/** Returns the summary of a change of members, and the quorum when the voters are fewest. */
 const describeMembershipChange = (listed, change) => {
     const { joining, leaving } = change;
     const last = leaving.filter(({ listed, up }) => listed && up);
@@ -11471,11 +10264,6 @@ const describeMembershipChange = (listed, change) => {
 const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
 const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
 const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
-/**
- * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
- * address, or cannot connect until then. `current` has the listed members. None can restart while one of
- * them is still to be replaced or promoted.
- */
 const mustRestartFirst = (current, observed, change, moving) => {
     const among = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
     const staying = among(change.staying);
@@ -11486,11 +10274,6 @@ const mustRestartFirst = (current, observed, change, moving) => {
         return false;
     return staying.some(waits) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isClosedToPeers */ .T)(staying, observed);
 };
-/**
- * Returns `--initial-cluster` and the state `existing` for each joining member. The list has the members that
- * exist when it joins, because etcd exits on a mismatch (server/etcdserver/api/membership/cluster.go,
- * ValidateClusterAndAssignIDs). `existing` keeps it from bootstrapping a cluster.
- */
 const joiningFlags = (present, joining) => joining.map((_, turn) => {
     const members = [
         ...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
@@ -11564,22 +10347,16 @@ var dependents = __webpack_require__(13817);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
 ;// CONCATENATED MODULE: ./src/plan/new-layout/advice.ts
-/** Advises how to split a new layout and another change into separate runs. */
 
 
 
 
-/** Returns the name of the service that the members run in; undefined if only some were renamed. */
 const currentServiceName = ({ layout }, { hosts }) => {
     const names = hosts
         .filter((host) => (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData)
         .map(({ adopted }) => (adopted?.layout ?? layout).serviceName);
     return new Set(names).size === 1 ? names[0] : undefined;
 };
-/**
- * Advises a deploy that keeps the layout. A given `service-name` is set to the current name instead of being
- * left out, because it also selects the cluster: without it, the run could change another one on these hosts.
- */
 const layoutLastRemedy = (desired, observed) => {
     const name = (0,cluster_desired/* isGiven */.qR)(desired, 'service-name') ? currentServiceName(desired, observed) : undefined;
     const inputs = name
@@ -11594,12 +10371,6 @@ const layoutLastRemedy = (desired, observed) => {
     };
 };
 const FINISH_FIRST = 'some members have the new service-name already: first finish that';
-/**
- * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
- * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
- * name, because a run without `service-name` would not find them all. It also comes before new URLs for
- * another tool's members, which can get them only in this action's layout.
- */
 const layoutRemedies = (desired, observed) => {
     const { statuses = [] } = observed.cluster ?? {};
     const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
@@ -11620,7 +10391,6 @@ const layoutRemedies = (desired, observed) => {
 };
 
 ;// CONCATENATED MODULE: ./src/plan/new-layout/obstacles.ts
-/** Finds what keeps a member from getting a new layout. */
 
 
 
@@ -11726,15 +10496,7 @@ const membershipObstacles = (desired, member, observed, remedies) => {
     });
 };
 const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,places/* tlsFilePaths */.kT)(layout)).every(([role, path]) => files[role]?.path === path);
-/**
- * Checks whether the host has a CA file with other CAs than `ca-cert`. In a new `ca-dir`, that file is
- * somebody else's, such as that of Kubernetes.
- */
 const hasOtherCa = ({ certificates }, { files }) => files.ca !== undefined && !(0,trust/* sameCaBundle */.L6)(files.ca.text, certificates.caPem);
-/**
- * Reports what keeps one member from getting the new layout: what it would lose, and the names, files or
- * ports of others that it would clash with. `destination` has the facts of its new places.
- */
 const memberObstacles = (target, observed, host, destination) => [
     ...trustObstacles(target, observed, host, destination),
     ...dataObstacles(target, host),
@@ -11755,17 +10517,12 @@ const memberObstacles = (target, observed, host, destination) => [
         next: 'give that process another port: etcd serves its metrics on this one',
     })),
 ];
-/**
- * Reports a member with passwords that would get `--client-cert-auth` with the new layout. Its JSON gateway
- * would then reject every client whose certificate has a CN. That flag in `etcd-args` is the consent.
- */
 const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(etcdUser !== undefined && (0,authentication/* ignoresCertificateNames */.py)(host) && !(0,tls/* namesUsersByCertificate */.DY)(etcd.args), {
     kind: 'layout-locks-clients-out',
     problem: 'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
     next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
     advice: { set: { layout: '' } },
 });
-/** Dependent units would stop with the old service, and could not start again without it. */
 const dependentObstacles = ({ layout }, { adopted, service }) => {
     const { serviceName: former } = adopted.layout;
     return (0,findings/* when */.z)(former !== layout.serviceName && service.dependents !== undefined, {
@@ -11844,7 +10601,6 @@ const renameObstacles = ({ layout }, { adopted, hiddenUnit }, { service }) => {
         })),
     ];
 };
-/** Reports a new name for another tool's service, whose unit would stay and could start on the same data. */
 const takeOverObstacles = ({ layout }, { adopted }) => {
     const { serviceName } = adopted.layout;
     return (0,findings/* when */.z)(serviceName !== layout.serviceName, {
@@ -11854,10 +10610,6 @@ const takeOverObstacles = ({ layout }, { adopted }) => {
         advice: { set: { 'service-name': serviceName }, isFirst: true },
     });
 };
-/**
- * Reports settings of another tool's member that cannot be copied into our unit: possible secrets and, with
- * `hardening`, a log file. Those that `etcd-args` replaces are skipped.
- */
 const flagObstacles = ({ etcd }, host) => (0,present_members/* flagsToInherit */.es)(host)
     .filter(({ name }) => !etcd.args.some((flag) => flag.name === name))
     .flatMap(({ name, value, source }) => [
@@ -11902,7 +10654,6 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
 /* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78332);
-/** Tells a cluster from the others on its hosts, and keeps it out of their places. */
 
 
 
@@ -11912,10 +10663,6 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 
 
 
-/**
- * Reads the service, addresses, ports and directories of an etcd from its command line or unit. Returns a
- * list of one, or none if its settings cannot be read.
- */
 const asNeighbour = (start, unit, isOurs) => {
     const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(start);
     if (settings === undefined)
@@ -11935,19 +10682,13 @@ const asNeighbour = (start, unit, isOurs) => {
         },
     ];
 };
-/** Returns a host's etcds that run, are enabled or have data, except the observed service. */
 const etcdsOn = ({ foreignEtcd, dormantEtcd = [] }) => [
     ...foreignEtcd.flatMap((etcd) => asNeighbour(etcd, etcd.unit, etcd.hasOurUnit === true)),
     ...dormantEtcd
         .filter(({ enabled, dataIn }) => enabled || dataIn.length > 0)
         .flatMap((etcd) => asNeighbour(etcd, etcd.name, (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(etcd.unitText ?? ''))),
 ];
-/** Returns the etcds of other clusters on a host, which have another service and other ports. */
 const neighboursOn = ({ layout, etcd }, host) => etcdsOn(host).filter(({ service, peerPorts }) => service !== layout.serviceName && peerPorts.length > 0 && !peerPorts.includes(etcd.peerPort));
-/**
- * Returns the other etcds on the hosts that advertise an address in `hosts`, and have `client-port` and
- * `peer-port` where those are set. `on` lists the etcds of one host.
- */
 const etcdsMatchingInputs = (asked, hosts, on = etcdsOn) => hosts
     .flatMap(on)
     .filter(({ addresses }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(asked).some(({ address }) => addresses.includes(address)))
@@ -11956,11 +10697,6 @@ const etcdsMatchingInputs = (asked, hosts, on = etcdsOn) => hosts
 const destroyedEtcdsOn = ({ destroyed, destroyedOthers = [] }) => [destroyed ?? [], destroyedOthers]
     .flat()
     .flatMap(({ serviceName, unitText }) => asNeighbour({ argv: [], unitText }, `${serviceName}.service`, true));
-/**
- * Returns the one other service of this action that fits the inputs' addresses and ports; peer port 2380 is
- * preferred. A restore may find a destroyed service. Returns undefined if `service-name` is set. If no port
- * is given, "events" services are skipped, and the observed service takes precedence if it is in use.
- */
 const otherServiceMeant = (asked, hosts) => {
     const isPortGiven = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'client-port') || (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(asked, 'peer-port');
     const isInUse = hosts.some(({ process, service, hasMemberData }) => process !== undefined ||
@@ -11979,11 +10715,6 @@ const otherServiceMeant = (asked, hosts) => {
     const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName);
     return isOther && meant.some(({ isOurs }) => isOurs) ? service : undefined;
 };
-/**
- * Returns the peer port of the service that `service-name` renames: one of this action that runs under
- * another name, at the requested ports or at those of members already renamed. With `layout: own`, another
- * tool's service counts too. Undefined if there is none.
- */
 const peerPortOfServiceToRename = (desired, hosts) => {
     if (!(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'service-name'))
         return undefined;
@@ -11999,13 +10730,7 @@ const peerPortOfServiceToRename = (desired, hosts) => {
         ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, 'client-port') || peerPorts.includes(desired.etcd.peerPort));
     return etcdsMatchingInputs(desired, running).find(isMeant)?.peerPorts[0];
 };
-/** Returns the directory for a service's certificates if the default one is in use. */
 const separateCaDir = (serviceName) => `/etc/etcd-deploy/${serviceName}`;
-/**
- * Returns `bin-dir`, `ca-dir`, `data-dir` and a metrics port: each default, or another if a second cluster
- * uses it. With `yieldsAll`, that cluster gets all defaults. Another tool's counts only beside adopted
- * members or a new, named service.
- */
 const freePlaces = (defaults, hosts, yieldsAll) => {
     const { layout, etcd } = defaults;
     // A workflow that does not ask for a second cluster gets the defaults, or is refused.
@@ -12042,10 +10767,6 @@ const freePlaces = (defaults, hosts, yieldsAll) => {
             : ([_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...above].find((port) => !taken.includes(port)) ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
     };
 };
-/**
- * Reports a `bin-dir` or `ca-dir` that another cluster on the host uses too. With `ours`, only clusters of
- * this action count.
- */
 const sharedPlaceFindings = (desired, host, whose) => neighboursOn(desired, host)
     .filter(({ isOurs }) => isOurs || whose === 'any')
     .flatMap((other) => [
@@ -12072,26 +10793,17 @@ const sharedPlaceFindings = (desired, host, whose) => neighboursOn(desired, host
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68763);
-/* harmony import */ var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70640);
 
 
 
 
 
-/**
- * Checks whether the member's own service has the requested ports already, so that it needs none from
- * another. A member that another tool has set up always counts.
- */
 const hasRequestedPorts = ({ etcd }, host) => {
     const { clientUrls = [], peerUrls = [] } = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_2__/* .currentMemberOn */ .Pv)(host) ?? {};
     return (host.adopted !== undefined ||
         ((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUrlWithPort */ .Ly)(clientUrls, etcd.clientPort) && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasUrlWithPort */ .Ly)(peerUrls, etcd.peerPort)));
 };
-/**
- * Reports the other etcds on a host whose directories or ports a member would use. `desired` must have that
- * member's layout. If the member's service has its ports already, only a running or enabled etcd with the
- * same data directory counts, because a new layout leaves the old unit disabled.
- */
 const otherServiceFindings = (desired, member, host) => {
     const { layout } = desired;
     const settled = hasRequestedPorts(desired, host);
@@ -12138,10 +10850,6 @@ const otherServiceFindings = (desired, member, host) => {
 
 
 const DOCS = 'docs/lost-quorum.md';
-/**
- * Returns the options after a lost quorum, the best first, each with what it loses. Returns none if there is
- * a quorum, or if it may still return.
- */
 const recoveryOptions = (desired, observed) => {
     const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .findSurvivors */ .jD)(desired, observed);
     if (standing === undefined || (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayRegainQuorum */ .dE)(standing))
@@ -12170,7 +10878,7 @@ const recoveryOptions = (desired, observed) => {
             kind: 'option-restore-snapshot',
             about: _plan_js__WEBPACK_IMPORTED_MODULE_2__/* .ABOUT_CLUSTER */ .Dw,
             problem: 'restoring a snapshot loses everything that was written after it was taken',
-            next: 'last option, if no member has usable data: see docs/backup.md#restore-a-snapshot',
+            next: 'last option, if no member has usable data: see docs/restore.md',
         },
     ];
 };
@@ -12192,10 +10900,6 @@ const losslessOption = ({ holders, missing, unstarted, quorum }) => {
         };
 };
 const describeLostWrites = (missing) => missing.length === 0 ? 'nothing is lost' : `writes that only ${missing.join(' and ')} had are lost`;
-/**
- * Blocks a deploy whose quorum cannot return, and adds the recovery options. A plan stays as it is if
- * `force-new-cluster` is set, or if it brings members back.
- */
 const withRecoveryOptions = (plan, desired, observed) => {
     const options = desired.operation === 'deploy' && desired.force === undefined ? recoveryOptions(desired, observed) : [];
     if (options.length === 0 || (plan.kind === 'ready' && (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .bringsMembersBack */ .U1)(plan)))
@@ -12204,7 +10908,6 @@ const withRecoveryOptions = (plan, desired, observed) => {
         ? { ...plan, findings: [...plan.findings, ...options] }
         : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('the cluster has lost its quorum', { findings: options });
 };
-/** Describes how far a member's data goes: "log up to term 3, index 120; revision 61". */
 const describeExtent = ({ last, revision }) => [
     last === undefined
         ? 'the end of its log could not be read'
@@ -12260,10 +10963,6 @@ const howToRebuild = (member, standing, observed) => {
 
 
 
-/**
- * Returns the stopped members whose units have another address or port than the inputs, as after a lost
- * address or an interrupted move. Returns none unless starting one member is safe and restores a lost quorum.
- */
 const stoppedMembersToMove = (desired, observed) => {
     const standing = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(desired, observed) : undefined;
     if (standing === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDataForQuorum */ .dd)(standing))
@@ -12290,10 +10989,6 @@ const stoppedMembersToMove = (desired, observed) => {
     });
 };
 const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false };
-/**
- * Plans to restore the quorum by starting one member at its new address, on its present release. The plan is
- * blocked if the host is not ready. Returns undefined if there is no such member, or it has other problems.
- */
 const planStartElsewhere = (asked, observed, now) => {
     const [first] = stoppedMembersToMove(asked, observed);
     if (first === undefined)
@@ -12350,7 +11045,7 @@ const planStartElsewhere = (asked, observed, now) => {
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
 /* harmony import */ var _members_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47712);
 /* harmony import */ var _members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93752);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(87380);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(70640);
 /* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81771);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
 /* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(32459);
@@ -12382,10 +11077,6 @@ const planStartElsewhere = (asked, observed, now) => {
 
 
 
-/**
- * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
- * member outside `hosts` may still serve.
- */
 const unsafeStartFindings = (standing, { offlineData = [] }) => {
     const { others, answering, clusterId } = standing;
     const rivals = membersOfRivalQuorum(standing, offlineData);
@@ -12417,17 +11108,8 @@ const unsafeStartFindings = (standing, { offlineData = [] }) => {
         }),
     ];
 };
-/**
- * Checks whether a host's data records that the member `memberId` has ever started. etcd 3.5.1 to 3.5.19
- * writes that only to the raft log, and 3.6 only to the database.
- */
 const recordsStartOf = ({ members, published = [] }, memberId) => published.includes(memberId) ||
     members.some(({ id, clientUrls }) => id === memberId && clientUrls.length > 0);
-/**
- * Returns the members whose own data says that they have started, while most others' data says that they
- * never have. This means that the others bootstrapped the cluster again, with the same IDs (see
- * checks/identity.ts).
- */
 const membersUnknownToOthers = ({ holders }) => holders
     .filter((own) => {
     const { memberId } = own.of;
@@ -12441,10 +11123,6 @@ const membersUnknownToOthers = ({ holders }) => holders
     return records(own, true) && areTogether && count(false) >= count(true);
 })
     .map(({ member }) => member);
-/**
- * Returns members that the newest data does not list, but that are a quorum of their own member list.
- * `--force-new-cluster` leaves such members behind; removing them one by one does not.
- */
 const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
     const left = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry));
     const known = ({ members }) => members
@@ -12473,15 +11151,12 @@ const startFindings = (asked, observed, member, host) => {
             ...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .checkHost */ .RC)({ desired, observed, host, works: new Set(['start']) }),
         ];
 };
-/** A member is started with the layout that its host has now. */
 const withPresentLayout = (desired, { adopted }) => adopted ? { ...desired, layout: adopted.layout } : desired;
-/** Reports an adopted member without its log or database. Its unit would bootstrap a cluster then. */
 const incompleteDataFindings = ({ layout }, { dataOf, dataDir }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dataOf === undefined || dataDir.empty, {
     kind: 'data-missing',
     problem: `holds no member data in ${layout.dataDir}`,
     next: 'bring its disk back (is it mounted?)',
 });
-/** Without `prune`, reports adopted voters that `hosts` lacks, because another cluster may be meant. */
 const unlistedVoterFindings = (desired, observed, { holders }) => desired.prune || !observed.hosts.some(({ adopted }) => adopted)
     ? []
     : (holders[0]?.members ?? [])
@@ -12500,10 +11175,6 @@ const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
         next: 'install the release that its member last ran',
     }),
 ];
-/**
- * Plans to start stopped members with their present files, before any other work. The plan is blocked if that
- * is unsafe. Returns undefined if none must be started first, or if that would not restore a lost quorum.
- */
 const planStart = (desired, observed, now) => {
     const judged = decideStart(desired, observed, now);
     if (judged?.kind !== 'start')
@@ -12521,7 +11192,6 @@ const planStart = (desired, observed, now) => {
         ...(warnings.length > 0 && { warnings }),
     };
 };
-/** Changes the advice for stopped members in a blocked plan to "run deploy", if a deploy would start them. */
 const withAdviceToDeploy = (plan, desired, observed, now) => {
     if (plan.kind !== 'blocked')
         return plan;
@@ -12534,7 +11204,6 @@ const withAdviceToDeploy = (plan, desired, observed, now) => {
             : finding),
     };
 };
-/** Returns the names of the stopped members that a deploy would start; none if it would be blocked. */
 const startedByDeploy = (desired, observed, now) => {
     // A deploy needs every host in hosts.
     if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name)))
@@ -12545,10 +11214,6 @@ const startedByDeploy = (desired, observed, now) => {
     const rolled = blocksRestarts(desired, observed) ? [] : desired.members;
     return (judged?.members ?? startableMembers(desired, observed, rolled, now)).map(({ name }) => name);
 };
-/**
- * Decides which stopped members are started before anything else, or returns a blocked plan if that is
- * unsafe. Returns undefined if none must or can be started first.
- */
 const decideStart = (desired, observed, now) => {
     if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
         return undefined;
@@ -12557,20 +11222,8 @@ const decideStart = (desired, observed, now) => {
         ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
         : decideStartWithoutQuorum(desired, observed, standing, now);
 };
-/**
- * Checks whether any host runs an etcd outside the member's service that has the member's address,
- * directories or ports. That member then does not count as stopped.
- */
 const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
-/**
- * Checks whether the member's service has no etcd process: it was stopped, has exited, or waits to be
- * restarted.
- */
 const hasNoProcess = ({ process }) => process === undefined;
-/**
- * Returns the size of the quorum, and the number of voters that run with their data and a certificate that
- * the others accept. Returns undefined unless the quorum is lost.
- */
 const quorumShortfall = (desired, observed, now) => {
     const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
     if (standing === undefined)
@@ -12578,7 +11231,6 @@ const quorumShortfall = (desired, observed, now) => {
     const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host));
     return { quorum: standing.quorum, waiting: waiting.length };
 };
-/** Returns the voters with data, except those whose certificates are rejected and must be replaced first. */
 const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
     .map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member) }))
     .filter(({ member, host }) => {
@@ -12589,10 +11241,6 @@ const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desire
             offlineData.members.some(({ id }) => id === offlineData.of.memberId));
     return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now);
 });
-/**
- * Chooses the stopped members whose start restores a lost quorum, or returns a blocked plan if they cannot be
- * started safely. Returns undefined if none is stopped, or too few have usable data and certificates.
- */
 const decideStartWithoutQuorum = (desired, observed, standing, now) => {
     const isAnyStopped = standing.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && hasNoProcess(host)));
     if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(standing) || !isAnyStopped)
@@ -12621,10 +11269,6 @@ const decideStartWithoutQuorum = (desired, observed, standing, now) => {
     return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings }) };
 };
 const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now';
-/**
- * Chooses the stopped members to start before another one is replaced or removed, which is done only while
- * all others serve. Returns undefined if there are none.
- */
 const decideStartBeforeReplacement = (desired, observed, now) => {
     const { cluster, hosts } = observed;
     const change = cluster && (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed);
@@ -12643,11 +11287,6 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
         : undefined;
 };
 const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .restartFindings */ .Es)(desired, observed).length > 0;
-/**
- * Chooses the members of a running cluster that no rolling restart would start; undefined if there are none.
- * Those are other tools' stopped members, and all while a full database blocks restarts: its defragmentation
- * needs them. Otherwise one that has failed is left to the rolling restart, because it may need other files.
- */
 const decideStartWithoutRoll = (desired, observed, now) => {
     const { cluster, hosts } = observed;
     if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
@@ -12668,10 +11307,6 @@ const decideStartWithoutRoll = (desired, observed, now) => {
     const reason = 'stopped, with its data; it is started with its current configuration';
     return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
 };
-/**
- * Returns those of `members` that are stopped and can be started into the running cluster. A full database is
- * no obstacle, because a start stops nothing and writes no key. Under another alarm, their data may be wrong.
- */
 const startableMembers = (desired, observed, members, now) => {
     const isSuspect = observed.cluster?.alarms?.some(({ alarm }) => alarm !== 'NOSPACE');
     if (observed.cluster === undefined || isSuspect || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationFindings */ .NJ)(observed).length > 0)
@@ -12705,7 +11340,6 @@ const startableMembers = (desired, observed, members, now) => {
 
 
 
-/** Refuses a step that upgrades further members. Unfinished work goes first, and a new plan follows it. */
 const withCrashesChecked = (step, observed) => {
     const { plan } = step;
     if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
@@ -12748,7 +11382,6 @@ const crashFindings = ({ upgrade }, { histories = [] }) => {
         ];
     });
 };
-/** Returns the version of the members that are not upgraded yet; undefined for a downgrade or rollback. */
 const versionBeforeUpgrade = ({ from, to }) => {
     const versions = from.map(({ version }) => version);
     return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)(versions, to) ? undefined : versions.find((version) => version !== '' && version !== to);
@@ -12770,14 +11403,15 @@ const versionBeforeUpgrade = ({ from, to }) => {
 /* harmony export */ });
 /* unused harmony export unwantedServicesFile */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
-/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
-/** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95969);
+/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13817);
+
 
 
 
@@ -12789,16 +11423,15 @@ const versionBeforeUpgrade = ({ from, to }) => {
 const otherEtcdUnits = ({ foreignEtcd }) => [
     ...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
 ];
-/** Reports members that share a host, and other clusters that cannot spare one more member. */
 const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
-    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
+    const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
         .map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
         .filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
     const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
     return [
         ...shared.sort().map((names) => ({
             kind: 'members-share-host',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(...names),
             problem: 'have the same boot ID, so one reboot would stop them together',
             next: 'give each member a machine of its own, or use the restart operation',
         })),
@@ -12806,53 +11439,43 @@ const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
             .filter(({ name, enabled }) => enabled && affected.includes(name))
             .map(({ name }) => ({
             kind: 'other-cluster-member-down',
-            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
-            problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
+            about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
+            problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
             next: 'start it, or disable it if it is no longer a member',
         }))),
     ];
 };
-/** Returns the file in which a person lists the services that need not come back from a reboot. */
-const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
+const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
 const adviceOnServicesDown = (serviceName) => `read the journal of each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `echo UNIT >>${unwantedServicesFile(serviceName)}`}`;
 const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
-/**
- * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
- * Call it for a host whose `before-member` has run or is not set, because that may stop them.
- */
 const strandedServiceFindings = ({ roll }, host, { services }) => {
     const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
         kind: 'service-not-enabled',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
-        problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`,
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(host.member),
+        problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(units)}`,
         next: `enable each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable UNIT`}), or stop it if it is not wanted, or start it in after-member`,
     });
 };
-/**
- * Reports the services that an earlier reboot has taken down, and that this run would not bring back. It does
- * try that for a recent turn, before it touches another host (`finish-turns`).
- */
 const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
-    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .bootFactsOf */ .Js)(observed, host.member);
-    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentNote */ .an)(facts) !== undefined &&
+    const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .bootFactsOf */ .Js)(observed, host.member);
+    const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .recentNote */ .an)(facts) !== undefined &&
         (state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
     const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(down.length > 0, {
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(down.length > 0, {
         kind: 'service-down',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
-        problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
-        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(host.member),
+        problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
+        next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
     });
 });
-/** Returns what the plan says of the rest of a host that is rebooted. */
 const neighbourRemarks = (host, { services }) => {
     const { member, foreignEtcd } = host;
     // The plan has a line of its own for the units that depend on etcd, and the run starts them.
     const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
     const say = (start, words) => {
         const units = others.flatMap((one) => (one.start === start ? one.unit : []));
-        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, `${member}: ${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`);
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(units.length > 0, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(units)}`));
     };
     const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
     return {
@@ -12860,7 +11483,7 @@ const neighbourRemarks = (host, { services }) => {
         warnings: [
             ...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
             ...say('transient', 'these services end with the reboot, and nothing starts them again'),
-            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(etcds.length > 0, `${member}: another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`),
+            ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcds.length > 0, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(etcds)}`)),
         ],
     };
 };
@@ -12890,7 +11513,6 @@ const neighbourRemarks = (host, { services }) => {
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
 /* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(95969);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
 
 
 
@@ -12906,7 +11528,6 @@ const neighbourRemarks = (host, { services }) => {
 
 
 
-/** Returns the paths without which a member does not start, apart from those that systemd knows. */
 const pathsToStart = (desired, { member, adopted }) => {
     const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: member });
     const files = layout.adopted
@@ -12915,7 +11536,6 @@ const pathsToStart = (desired, { member, adopted }) => {
     const config = (adopted?.override.config ?? adopted?.config)?.path ?? '';
     return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) => path.startsWith('/'));
 };
-/** Reports everything on a member's host that stands in the way of its restart, or of the host's reboot. */
 const comebackFindings = (asked, observed, name, now) => {
     const member = asked.members.find((one) => one.name === name);
     const [desired, host, facts] = [
@@ -12946,7 +11566,6 @@ const noteFindings = ({ host, ...planned }) => [
         next: 'mount its file system read-write',
     }),
 ];
-/** Reports data and files that the running etcd holds open or has read, and that a new one would not find. */
 const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }) => [
     ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!hasMemberData && !deleted, {
         kind: 'data-missing',
@@ -12961,9 +11580,6 @@ const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }
         next: 'restore it, or correct the input that sets its directory',
     })),
 ];
-/**
- * Reports a binary that does not run, or whose release is neither the running one nor a later patch of it.
- */
 const programFindings = (observed, host) => {
     const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingRelease */ .J4)(observed, host);
     if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([change.from], change.to))) {
@@ -12982,7 +11598,6 @@ const programFindings = (observed, host) => {
         next: 'run deploy with version, which installs it again',
     });
 };
-/** Reports TLS files with which a member's new connections would fail. Its open ones hide that. */
 const unusableTlsFindings = (host, hosts, now) => {
     const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U)(host);
     const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
@@ -13004,7 +11619,6 @@ const unusableTlsFindings = (host, hosts, now) => {
         advice: _plan_js__WEBPACK_IMPORTED_MODULE_6__/* .DEPLOY_FIRST */ .X2,
     });
 };
-/** A masked unit has its own finding. */
 const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_12__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
     kind: 'unit-not-enabled',
     problem: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
@@ -13029,13 +11643,11 @@ const FLEETING_WORDS = {
     ],
     unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
 };
-/** Reports the paths that a reboot would lose, together if they share the cause. */
 const fleetingFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
     const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place);
     const paths = [...new Set(alike.map(({ path }) => path))].join(', ');
     return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
 });
-/** Reports a host whose reboot would end the run itself, or its way to all hosts. */
 const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction }) => {
     if (runsAction) {
         const problem = 'is the machine that runs etcd-deploy, so nothing would see it come back';
@@ -13095,10 +11707,6 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 
 
 
-/**
- * Plans the cancel of an unfinished restore as the first step of a deploy. The plan is blocked without
- * `cancel-restore`, or if cancelling is unsafe; undefined if no host has such a restore.
- */
 const planUnfinishedRestore = (desired, observed) => {
     const items = _stages_restore_js__WEBPACK_IMPORTED_MODULE_9__/* .cancel */ .ZT.plan({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_8__/* .NO_WORK */ .I, desired, observed, skipsVerdict: true });
     if (items.length === 0)
@@ -13162,11 +11770,6 @@ const cancelRestoreFindingsOn = (host, hosts) => {
     // Without its record, nothing would give the old data its name again once the disk is back.
     return (host.unmounted ?? []).map((point) => ({ ...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__/* .unmountedDataDisk */ .r)(point, 'the old data'), about }));
 };
-/**
- * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A blank
- * listed host has lost any commit with its data. Reports none if a majority is listed and one listed host has
- * its old data in place: all hosts set that aside before a commit, and a minority cannot be restored alone.
- */
 const unlistedRestoreHostFindings = (desired, observed) => {
     const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
     const recorded = Object.assign({}, ...records.map((one) => one.members));
@@ -13185,10 +11788,6 @@ const unlistedRestoreHostFindings = (desired, observed) => {
             'the restore, which loses all writes since the snapshot: run the restore operation again without that host, and list it in gone-members',
     }));
 };
-/**
- * Returns the layout that an unfinished restore has used, which may differ from the inputs: this host's if it
- * has a unit, else that of the first host with one. Undefined if none has a unit.
- */
 const layoutOfRestore = (desired, observed, host) => {
     const model = [host, ...observed.hosts].find(({ service }) => service.unit);
     if (model === undefined)
@@ -13235,7 +11834,6 @@ const cancelPreflightFindings = (desired, observed, name) => {
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
-/** Decides what a restore would replace, whether it may, and how far an earlier one got. */
 
 
 
@@ -13246,26 +11844,15 @@ const cancelPreflightFindings = (desired, observed, name) => {
 
 const restoreRecordsIn = ({ traces }) => traces.flatMap(({ record }) => record ?? []);
 const restoreRecordOn = ({ traces }, name) => traces.find(({ member }) => member === name)?.record;
-/** Returns the record of an interrupted restore, from a host that could still put its old data back. */
 const begunRestore = (situation) => restoreRecordsIn(situation).find(({ phase }) => phase === 'begun');
-/** Returns the record of a restore that is committed on some host, and unfinished on some host. */
 const committedRestore = (situation) => {
     const records = restoreRecordsIn(situation);
     return records.find(({ phase, token }) => phase !== 'begun' && records.some((other) => other.token === token && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestoreUnfinished */ .sz)(other)));
 };
-/**
- * Checks whether `restore-from` and `confirm` ask for the recorded restore again, and not for a new restore
- * that replaces its cluster.
- */
 const asksForSameRestore = ({ from, asked: { confirm } }, record) => record.from === from &&
     (confirm === '' ||
         (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId));
-/** A job is run again soon, if at all. After this time the same inputs are about another disaster. */
 const REPEAT_WITHIN_MS = 24 * 3_600_000;
-/**
- * Checks whether this run only repeats a recorded restore: it has the same `restore-from` and `confirm`, and
- * comes within 24 hours. Without `confirm`, `latest` is no repeat once a later backup has been taken.
- */
 const isRepeatOf = (situation, record) => {
     const { asked, traces } = situation;
     // Earlier releases did not record it, but needed it to replace a cluster.
@@ -13276,25 +11863,15 @@ const isRepeatOf = (situation, record) => {
         own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
         (asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup))));
 };
-/** Returns the record of the restore that this run repeats, if the hosts still hold its cluster. */
 const repeatedRestore = (situation) => begunRestore(situation)
     ? undefined
     : restoreRecordsIn(situation).find((record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record));
-/**
- * Returns the hosts that have a member's data or process, or whose data an interrupted restore has set aside.
- * Each comes with the ID of its cluster, which is empty if unreadable.
- */
 const hostsWithMember = (situation) => situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
     const record = restoreRecordOn(situation, member);
     const setAside = record?.phase === 'begun' ? record.oldClusterId : '';
     return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : [];
 });
-/** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
 const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? '';
-/**
- * Returns the highest revision that these hosts are known to have served; empty if none is known. A destroyed
- * cluster's revision counts only if the hosts have no member now, or `snapshot` is of that cluster.
- */
 const oldRevision = (situation, snapshot) => {
     const { cluster, offlineData = [], hosts } = situation.observed;
     const bringsBack = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
@@ -13344,7 +11921,6 @@ const identityFindings = (situation) => {
             }),
     }));
 };
-/** Reports an `expect-cluster-id` that is neither the old nor the new ID of a restore that is continued. */
 const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId, snapshot, expectClusterId }) => {
     const expected = desired.health.expectClusterId;
     // On blank hosts the input only selected the snapshot, and earlier releases did not record it.
@@ -13356,10 +11932,6 @@ const continuedIdentityFindings = ({ desired }, { clusterId, oldClusterId: oldId
         next: 'check hosts and expect-cluster-id',
     });
 };
-/**
- * Returns each member in the record of a restore with its host, if that is listed. `peer=` may have changed
- * since, so the address in `hosts` counts too, unless that host is another member of the record.
- */
 const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.entries(recorded).map(([name, peerUrl]) => {
     const isRecordedAddress = (address) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5)(address) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .canonicalAddress */ .Z5)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)({ peerUrl }));
     const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
@@ -13390,17 +11962,10 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77913);
 
 
-/** The prefixes of a marker's lines. The version is informational, and does not identify a bootstrap. */
 const TOKEN = 'initial-cluster-token=';
 const CLUSTER = 'initial-cluster=';
 const VERSION = 'version=';
-/** The form of a valid token. Anything else in a marker is not copied into the units of other hosts. */
 const PLAIN_TOKEN = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/;
-/**
- * Returns the text of the marker that a bootstrap leaves on each host: token, members and version.
- * The marker distinguishes an unfinished bootstrap from a cluster that has lost disks. So it must be on every
- * host before the first member starts, and must be removed as soon as the cluster is healthy.
- */
 const bootstrapMarker = (desired) => [
     `${TOKEN}${desired.etcd.clusterToken}`,
     membersLine(desired),
@@ -13413,18 +11978,10 @@ const membersLine = ({ members }) => `${CLUSTER}${members
     .join(',')}`;
 const sameMarker = (a, b) => withoutVersion(a) === withoutVersion(b);
 const describeMarker = (text) => text.trim().split(/\s+/).join(' ');
-/**
- * Returns the etcd version in a bootstrap marker, X.Y.Z; undefined if it has none, like the markers of older
- * releases of this action.
- */
 const versionInMarker = (text) => {
     const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .parseVersion */ .ot)(restOfLine(text, VERSION) ?? '');
     return version && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_1__/* .formatVersion */ .qh)(version);
 };
-/**
- * Returns the token of an unfinished bootstrap of exactly these members. A marker on a host with data
- * decides; otherwise all markers must agree. Returns undefined if there is no such token.
- */
 const begunToken = (desired, hosts) => {
     const tokenOf = ({ bootstrapMarker: text = '' }) => {
         const token = trimmedLines(text).includes(membersLine(desired)) ? restOfLine(text, TOKEN) : undefined;
@@ -13440,7 +11997,6 @@ const trimmedLines = (text) => text
     .trim()
     .split('\n')
     .map((line) => line.trim());
-/** The lines other than the version identify the bootstrap. */
 const withoutVersion = (text) => trimmedLines(text)
     .filter((line) => !line.startsWith(VERSION))
     .join('\n');
@@ -13460,19 +12016,10 @@ const restOfLine = (text, prefix) => trimmedLines(text)
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(90672);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
-/**
- * Handles a surviving member whose database has applied entries that its log lacks. `--force-new-cluster`
- * then panics and leaves the log unreadable, or is refused by newer releases (etcd pull request 22686). The
- * database itself is intact, so a restore from it keeps every key.
- */
 
 
 
 const appliedBy = ({ appliedBeyondLog = '0' }) => BigInt(appliedBeyondLog);
-/**
- * Reports the database that is furthest ahead of the survivor's log, with the steps to restore from it. It
- * may be another member's, whose newer writes a rebuild would discard.
- */
 const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
     const logEnd = BigInt(survivor.last?.index ?? 0);
     const [ahead] = holders
@@ -13520,7 +12067,6 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
 /* harmony import */ var _member_list_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98872);
-/** Finds the members whose peer URL in `hosts` differs from the member list. */
 
 
 
@@ -13528,7 +12074,6 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 
 
 
-/** The result has no usable SSH login. */
 const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
     const [peerUrl = ''] = peerUrls;
     const host = URL.canParse(peerUrl) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .bareHost */ .n0)(new URL(peerUrl).hostname) : '';
@@ -13540,22 +12085,14 @@ const memberOfRow = ({ id, name, peerUrls, clientUrls }) => {
         ssh: { user: '', host, port: 0 },
     };
 };
-/** Returns a reason to restart a member whose entry in the member list has another peer URL. */
 const movedReason = ({ member: { peerUrl }, row }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerUrl */ .Wc)(row, peerUrl), `listed at ${row.peerUrls.join(', ') || 'no URL'}, expected ${peerUrl}`);
-/** Checks whether a member keeps its address and port, so that its peer URL only gains or loses TLS. */
 const changesOnlyScheme = ({ member, row }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, member.peerUrl);
-/** Returns the peer URLs to list for a moved member, with commas. With only a new scheme, it keeps all. */
 const peerUrlsAfterMove = ({ member, row }) => {
     if (!changesOnlyScheme({ member, row }))
         return member.peerUrl;
     const scheme = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj)(member.peerUrl) ? 'http' : 'https';
     return [...new Set(row.peerUrls.map((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, scheme)))].join();
 };
-/**
- * Finds the voters whose address or peer port in `hosts` differs from the member list. Learners are removed
- * and added again instead. Before 3.5.31 and 3.6.12, and in all of 3.4, `etcdctl member update` would list a
- * learner as a voter (etcd server/etcdserver/api/membership/cluster.go, UpdateRaftAttributes).
- */
 const findMovedMembers = (desired, observed) => {
     const { cluster, hosts } = observed;
     if (cluster === undefined)
@@ -13575,11 +12112,6 @@ const findMovedMembers = (desired, observed) => {
         return [{ member, row, up, ...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressWords */ .QK) && { was }) }];
     });
 };
-/**
- * Returns the member list entry of a host's member, by the IDs in its data. If its service has other
- * directories than the inputs, no IDs are known, so name and peer URL must match. A host that has lost its
- * data has no entry.
- */
 const rowOfHost = ({ layout }, host, { clusterId, members }) => {
     const { dataOf, unitHolds } = host;
     if (dataOf)
@@ -13607,13 +12139,14 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 /* harmony export */   jR: function() { return /* binding */ obsoleteFiles; },
 /* harmony export */   oO: function() { return /* binding */ withoutOldUnit; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
-/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39876);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
+/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
 
 
 
@@ -13621,74 +12154,58 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 
 
 
-/**
- * Checks whether a unit of ours has another `bin-dir`, `ca-dir` or user than `layout`. False for another
- * tool's unit, and for one that was damaged by hand.
- */
+
 const hasOtherPlaces = (unitText, layout) => {
-    const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
+    const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(unitText);
     // A unit that was damaged by hand is rewritten by an ordinary restart.
-    const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
+    const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
     return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
 };
-/** Checks whether a service has our unit, and is not about to get other places or another name. */
 const staysOurs = ({ layout, ownLayout }, { units, serviceName }) => {
     const text = units[0]?.unitText ?? '';
-    return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout))));
+    return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout))));
 };
-/**
- * Checks whether a drop-in sets etcd's command, user, service type, working directory or variables, which our
- * unit sets in the new layout.
- */
-const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
+const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
     (key === 'Environment' && value.includes('ETCD_')));
-/** Returns the drop-ins that an administrator has installed for only this service. */
-const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
-/** Returns the files that are removed when a member gets the unit of `to`. */
+const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)}.d/`));
 const obsoleteFiles = (host, to) => {
     const { adopted } = host;
     const { layout, override } = adopted;
-    if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
-        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
+    if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+        return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout));
     return [
         ...localDropIns(adopted)
             .filter(setsStart)
             .map(({ path }) => path),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn),
         ...(override.config === undefined ? [] : [override.config.path]),
     ];
 };
-/** Returns a host's environment and drop-ins as they are without the old unit and its obsolete files. */
 const withoutOldUnit = (host, to) => {
     const gone = [
         ...obsoleteFiles(host, to),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
     ];
     const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by));
     const dropIns = (host.service.dropIns ?? []).filter((path) => !gone.includes(path));
     return { ...host, environment: { given }, service: { ...host.service, dropIns } };
 };
-/** Lines of a unit that our unit replaces with its own, or does not need. */
 const REPLACED = /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/;
-/**
- * Warns of the settings that another tool's unit had and the new `unit` lacks, and that running that tool or
- * changing its package could still harm the member.
- */
 const oldUnitWarnings = (host, to, unit) => {
-    if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+    if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'etcd-deploy')
         return [];
     const { adopted } = host;
     const files = adopted.units.filter(({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path));
-    const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
-    const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
+    const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(text).map(({ key }) => key);
+    const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
     const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
     const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'));
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
-        adopted.units[0]?.path === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
-            ? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
+        adopted.units[0]?.path === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(to)
+            ? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
             : `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
-    ].map((warning) => `${host.member}: ${warning}`);
+    ].map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(host.member, warning));
 };
 
 
@@ -13708,15 +12225,10 @@ const oldUnitWarnings = (host, to, unit) => {
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(67208);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/** Works out which members still have their data after a loss of quorum. */
 
 
 
 
-/**
- * Works out which voters still have their data. It inspects the cluster that `confirm` names, or else the
- * cluster that is on most hosts. Returns undefined if there is a quorum, or no readable data.
- */
 const findSurvivors = (desired, { offlineData = [], hosts }) => {
     const clusterId = chooseClusterId(offlineData, desired.force?.clusterId);
     const found = offlineData.filter(({ of }) => of.clusterId === clusterId).sort(newestLogFirst);
@@ -13776,37 +12288,24 @@ const majorityOf = (members, usable) => {
         quorum,
     });
 };
-/** Checks whether enough members have their data to form a quorum once they are started. */
 const hasDataForQuorum = ({ holders, quorum, majorities }) => holders.length >= quorum || majorities.length > 0;
-/**
- * Checks whether the quorum might still return. Unreadable data and members that answer elsewhere count as
- * present, so that nobody is advised to give them up.
- */
 const mayRegainQuorum = (standing) => {
     const { holders, unread, answering, quorum } = standing;
     return hasDataForQuorum(standing) || holders.length + unread.length + answering.length >= quorum;
 };
-/** A log whose end is unknown is behind every other log. */
 const hasNewerLog = (one, other) => compareLogs(one, other) > 0;
 const chooseClusterId = (offlineData, preferred = '') => {
     const ids = offlineData.map(({ of }) => of.clusterId);
     const hostsOf = (id) => ids.filter((other) => other === id).length;
     return ids.includes(preferred) ? preferred : [...ids].sort((a, b) => hostsOf(b) - hostsOf(a))[0];
 };
-/** Checks whether the data belongs to a voter in `members`. An empty list means unknown, and returns true. */
 const isDataOfVoter = ({ of }, members) => members.length === 0 || members.some(({ id, isLearner }) => id === of.memberId && !isLearner);
 const newestLogFirst = (one, other) => compareLogs(other, one);
-/** Compares logs as raft does: by the term of the last entry, then by its index. */
 const compareLogs = ({ last: one }, { last: other }) => compareDecimals(one?.term, other?.term) || compareDecimals(one?.index, other?.index);
-/** Compares two 64-bit numbers in decimal. A missing one is the smallest. */
 const compareDecimals = (one = '-1', other = '-1') => {
     const difference = BigInt(one) - BigInt(other);
     return difference > 0n ? 1 : difference < 0n ? -1 : 0;
 };
-/**
- * Returns a clause on why sh/data/force-new-cluster.sh cannot start a member that another tool has set up;
- * undefined if it can, or if the member is in this action's layout.
- */
 const whyNotForceable = ({ adopted, service, exposed = [] }) => {
     if (adopted === undefined)
         return undefined;
@@ -13834,18 +12333,15 @@ const whyNotForceable = ({ adopted, service, exposed = [] }) => {
 /* harmony export */   xB: function() { return /* binding */ isIdle; },
 /* harmony export */   xu: function() { return /* binding */ finalStep; }
 /* harmony export */ });
-/** Returns a step with which the run ends. */
 const finalStep = (plan, desired) => ({
     plan,
     target: { ...desired, waypoints: [], isFinal: true },
     logLines: [],
 });
-/** Marks a step as one after which the run observes the hosts and plans again. */
 const asInterim = (step) => ({ ...step, target: { ...step.target, isFinal: false } });
 const interimStep = (plan, desired) => asInterim(finalStep(plan, desired));
 const hasWork = ({ plan }) => plan.kind === 'ready' && !hasNoOwnWork(plan);
 const isIdle = ({ plan }) => plan.kind === 'ready' && hasNoOwnWork(plan);
-/** Any step finishes the turns of earlier runs, so they are no reason for a step of their own. */
 const hasNoOwnWork = ({ stages }) => stages.every(({ kind }) => kind === 'finish-turns' || kind === 'verify');
 
 
@@ -13860,7 +12356,6 @@ const hasNoOwnWork = ({ stages }) => stages.every(({ kind }) => kind === 'finish
 /* harmony export */ });
 /* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(29529);
 
-/** Returns JSON with sorted keys, so that equal values have equal texts. */
 const canonicalJson = (value) => JSON.stringify(value, (_, inner) => typeof inner === 'object' && inner !== null && !Array.isArray(inner)
     ? Object.fromEntries(Object.entries(inner).sort(([a], [b]) => (a < b ? -1 : 1)))
     : inner);
@@ -13880,12 +12375,7 @@ const hashOf = (value) => (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(87452);
 
 
-/**
- * Checks whether a stage in a later step of a run may be carried out only if the plan has shown it. That
- * holds for every stage that restarts a member.
- */
 const needsApproval = ({ kind }) => _stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].digest !== 'nothing' && !_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .STAGES */ .an[kind].incidental;
-/** Lists what needs approval in a step: target, stages and files. Empty if no stage needs approval. */
 const actionsIn = (step) => {
     const { stages, files = [], clusterId = '', version, caStep, members } = step;
     const actions = stages.filter(needsApproval).flatMap(actionsInStage);
@@ -13906,10 +12396,6 @@ const actionsIn = (step) => {
         })),
     ];
 };
-/**
- * Lists a stage's actions: one per item, but for `roll` one per restart and per part that it changes, and for
- * `snapshot` one in all. `late-certificates` counts as `certificates`.
- */
 const actionsInStage = (stage) => {
     // The host of a snapshot depends on who leads.
     if (stage.kind === 'snapshot')
@@ -13933,10 +12419,6 @@ const actionsInStage = (stage) => {
         text: `${item.member}: ${kind}: ${reason}`,
     }));
 };
-/**
- * Finds the first shown step that covers all actions of `step`, and returns the shown steps after it; all of
- * them if `step` has no action. If none covers it, returns the actions that the closest one lacks.
- */
 const compareWithShown = (step, shown) => {
     const actions = actionsIn(step);
     if (actions.length === 0)
@@ -13947,7 +12429,7 @@ const compareWithShown = (step, shown) => {
     });
     const match = surplus.findIndex(({ length }) => length === 0);
     if (match >= 0)
-        return { kind: 'as-shown', remaining: shown.slice(match + 1) };
+        return { kind: 'as-shown', match: shown[match], remaining: shown.slice(match + 1) };
     const [closest] = surplus.sort((a, b) => a.length - b.length);
     return { kind: 'different', differences: [...new Set(closest?.map(({ text }) => text) ?? [step.summary])] };
 };
@@ -13960,20 +12442,23 @@ const compareWithShown = (step, shown) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ne: function() { return /* binding */ deletionsOf; },
+/* harmony export */   PR: function() { return /* binding */ limitedToShown; },
 /* harmony export */   gW: function() { return /* binding */ earlierRemovals; },
 /* harmony export */   gu: function() { return /* binding */ oldDataHash; },
 /* harmony export */   sp: function() { return /* binding */ limitedTo; }
 /* harmony export */ });
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
-/* harmony import */ var _canonical_json_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77552);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+/* harmony import */ var _canonical_json_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77552);
 
 
-const deletionsOf = ({ stages }) => ({
+
+const deletionsOf = (plan) => deletionsIn((0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan));
+const deletionsIn = (stages) => ({
     snapshots: stages.flatMap((stage) => stage.kind === 'snapshot' ? stage.items.flatMap(({ deletes = [] }) => deletes) : []).length,
     oldData: stages.flatMap((stage) => (stage.kind === 'remove-old-data' ? stage.items : [])),
 });
-const oldDataHash = (removals) => (0,_canonical_json_js__WEBPACK_IMPORTED_MODULE_0__/* .hashOf */ .q)(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort());
-/** Returns each list of removals that a plan has had as its directories expired, from none to all. */
+const oldDataHash = (removals) => (0,_canonical_json_js__WEBPACK_IMPORTED_MODULE_1__/* .hashOf */ .q)(removals.flatMap(({ member, paths }) => paths.map((path) => `${member} ${path}`)).sort());
 const earlierRemovals = (removals, { oldData }) => {
     const found = (oldData?.found ?? []).filter(({ member, path }) => removals.some((removal) => removal.member === member && removal.paths.includes(path)));
     const until = (latest) => removals.flatMap((removal) => {
@@ -13981,30 +12466,44 @@ const earlierRemovals = (removals, { oldData }) => {
         const paths = removal.paths.filter((path) => expired.some((data) => data.path === path));
         if (paths.length === removal.paths.length)
             return removal;
-        const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(paths.length, 'folder')} that the approved plan lists`;
+        const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(paths.length, 'folder')} that the approved plan lists`;
         return paths.length === 0 ? [] : { ...removal, paths, reason };
     });
     return [[], ...[...new Set(found.map(({ time }) => time))].map(until)];
 };
-/** Returns the plan without the deletions that go beyond `approved`, and with a note about those. */
 const limitedTo = (plan, approved) => {
-    const stages = plan.stages.flatMap((stage) => limitedStage(stage, approved));
-    const [before, after] = [deletionsOf(plan), deletionsOf({ stages })];
+    let { snapshots } = approved;
+    const stagesOfSteps = (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map((step) => {
+        const stages = step.stages.flatMap((stage) => limitedStage(stage, { ...approved, snapshots }));
+        snapshots -= deletionsIn(stages).snapshots;
+        return stages;
+    });
+    return withStages(plan, stagesOfSteps, 'the approved plan');
+};
+const limitedToShown = (plan, shown) => {
+    const listed = deletionsIn(shown?.stages ?? []);
+    const first = plan.stages.flatMap((stage) => limitedStage(stage, listed));
+    return withStages(plan, (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)
+        .map(({ stages }) => stages)
+        .with(0, first), 'its plan');
+};
+const withStages = (plan, stagesOfSteps, limit) => {
+    const [before, after] = [deletionsOf(plan), deletionsIn(stagesOfSteps.flat())];
     const snapshots = before.snapshots - after.snapshots;
     const folders = countFolders(before) - countFolders(after);
     const kept = [
-        ...(snapshots > 0 ? [(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(snapshots, 'older snapshot')] : []),
-        ...(folders > 0 ? [`${(0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .count */ .U9)(folders, 'folder')} of old data`] : []),
+        ...(snapshots > 0 ? [(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(snapshots, 'older snapshot')] : []),
+        ...(folders > 0 ? [`${(0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .count */ .U9)(folders, 'folder')} of old data`] : []),
     ];
     if (kept.length === 0)
         return plan;
-    const note = `this run keeps ${kept.join(' and ')} that the approved plan does not delete`;
-    const limited = { stages, notes: [...(plan.notes ?? []), note] };
-    return {
-        ...plan,
-        ...limited,
-        ...(plan.steps && { steps: plan.steps.with(0, { ...plan.steps[0], ...limited }) }),
-    };
+    const note = `this run keeps ${kept.join(' and ')} that ${limit} does not delete`;
+    const first = { stages: stagesOfSteps[0], notes: [...(plan.notes ?? []), note] };
+    const steps = plan.steps?.map((step, at) => ({
+        ...step,
+        ...(at === 0 ? first : { stages: stagesOfSteps[at] }),
+    }));
+    return { ...plan, ...first, ...(steps && { steps }) };
 };
 const countFolders = ({ oldData }) => oldData.flatMap(({ paths }) => paths).length;
 const limitedStage = (stage, { snapshots, oldData }) => {
@@ -14035,10 +12534,8 @@ const limitedStage = (stage, { snapshots, oldData }) => {
  * is approved. The other parts limit its deletions, or explain a refusal.
  */
 
-/** The parts in order, with their numbers of digits. A checksum fills the remaining four. */
 const WIDTHS = {
     work: 40,
-    /** The number of snapshots that the plan deletes. Every other part is the start of a hash. */
     snapshots: 3,
     oldData: 5,
     release: 3,
@@ -14048,15 +12545,12 @@ const WIDTHS = {
 };
 const LENGTH = 64;
 const NAMES = Object.keys(WIDTHS);
-/** The most deletions that `snapshots` can express. */
 const MAX_SNAPSHOTS = 16 ** WIDTHS.snapshots - 1;
-/** Shortens a hash, or pads a number, to the width of its part. */
 const fitted = (name, hex) => hex.slice(0, WIDTHS[name]).padStart(WIDTHS[name], '0');
 const formatDigest = (parts) => {
     const text = NAMES.map((name) => fitted(name, parts[name])).join('');
     return (text + (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_0__/* .sha256 */ .sc)(text)).slice(0, LENGTH);
 };
-/** Returns undefined for a digest that was mistyped, or is a plain SHA-256 of 1.1.0 or earlier. */
 const parseDigest = (digest) => {
     let end = 0;
     const parts = Object.fromEntries(NAMES.map((name) => [name, digest.slice(end, (end += WIDTHS[name]))]));
@@ -14114,10 +12608,6 @@ var plan_plan = __webpack_require__(48720);
 
 
 
-/**
- * Returns those contents for a whole run. They come from `asked`, because the target of the first step may
- * still have the old CA, subject or members.
- */
 const digestedContents = (plan, { asked, hosts }) => {
     const stages = (0,plan_plan/* allStages */.Dk)(plan);
     const archives = hosts.flatMap((host) => unofficialArchives(asked.release, stages, host)).sort();
@@ -14134,7 +12624,6 @@ const digestedContents = (plan, { asked, hosts }) => {
             snapshotSettings(asked, (0,plan_stage/* membersIn */.Jp)(laterStages, 'snapshot').length > 0)),
     };
 };
-/** Returns the inputs that decide what members and snapshots contain, whichever stages a plan has. */
 const digestedSettings = (asked) => ({
     etcd: asked.etcd,
     layout: asked.layout,
@@ -14161,7 +12650,6 @@ const certificateContents = (asked) => {
         }),
     };
 };
-/** The version identifies an archive only if its checksum is built in. Without any, the mirror decides. */
 const unofficialArchives = (release, stages, { member, machine }) => stages
     .flatMap((stage) => (stage.kind === 'fetch' ? stage.items.filter((item) => item.member === member) : []))
     .flatMap(({ version }) => {
@@ -14170,7 +12658,6 @@ const unofficialArchives = (release, stages, { member, machine }) => stages
     const source = (0,releases_release/* givenDigest */.q7)(release.archiveSha256, version, arch) ?? pinned ?? release.downloadBaseUrl;
     return source === pinned ? [] : `${member} ${version} ${source}`;
 });
-/** Digests without a directory stand for this one, even if the input's default should change. */
 const IMPLIED_SNAPSHOT_DIR = '/var/backups/etcd';
 const snapshotSettings = ({ snapshot }, isTakenLater) => {
     const { when, dir, keep, isKeepOmitted, download, encryptTo, verify, ...others } = snapshot;
@@ -14197,12 +12684,6 @@ var digest_format = __webpack_require__(47443);
 
 
 const NO_ORIGIN = { release: '', version: '', hosts: '', otherInputs: '' };
-/**
- * Returns the digest by which a whole run is approved; empty for a blocked plan. Its work covers the cluster,
- * the stages, and what they write. It omits what changes by itself: reasons, the time, the leader, the host
- * of the snapshot, and housekeeping. It also omits an unconfirmed change of an earlier run. The hosts roll
- * that back, so a plan that was approved before that run died stays approved.
- */
 const planDigest = (plan, target, from, origin = NO_ORIGIN) => {
     if (plan.kind === 'blocked')
         return '';
@@ -14215,14 +12696,8 @@ const planDigest = (plan, target, from, origin = NO_ORIGIN) => {
     });
 };
 const workHash = (facts, { removeOldDataMs }) => (0,canonical_json/* hashOf */.q)({ ...facts, removeOldDataMs });
-/**
- * Returns the SHA-256 of the settings in the inputs. The plan of an interrupted restore changes as it makes
- * progress, so its approval is tied to this digest instead.
- */
 const settingsDigest = (asked) => (0,canonical_json/* hashOf */.q)(digestedSettings(asked));
-/** Raising this voids every approval. */
 const DIGEST_SCHEMA = 2;
-/** A new fact must be absent by default, or the digests of earlier releases become invalid. */
 const digestedFacts = (plan, target, { asked, hosts }) => ({
     schema: DIGEST_SCHEMA,
     clusterId: plan.clusterId ?? '',
@@ -14248,10 +12723,6 @@ const digestedStages = ({ stages }) => {
     const isRestart = (0,plan_stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0;
     return stages.filter(({ kind }) => planners/* STAGES */.an[kind].digest !== 'nothing' || (isRestart && kind === 'finish-turns'));
 };
-/**
- * Returns what the digest covers of the steps after the first. For steps that only follow an upgrade path or
- * a CA change, that is their release and phase. For any other run it is also every action.
- */
 const digestedLaterSteps = ({ steps = [] }, waypoints) => {
     const following = steps.slice(1);
     const isOnlyWaypoints = following.length <= waypoints.length &&
@@ -14267,9 +12738,7 @@ const digestedLaterSteps = ({ steps = [] }, waypoints) => {
         }),
     };
 };
-/** Returns what stages do and where, without reasons. The same work gives the same text. */
 const workFingerprint = (stages) => (0,canonical_json/* canonicalJson */.d)(stages.map((stage) => [(0,plan_stage/* asReported */.Kl)(stage).kind, ...digestedItems(stage)]));
-/** Returns a stage's items as sorted JSON without short-lived fields; none if only its kind counts. */
 const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest === 'kind'
     ? []
     : items
@@ -14304,11 +12773,6 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
 /* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28903);
-/*
- * The forecast is what an observation of the hosts will show once a step has succeeded. Facts that no stage
- * changes are carried over. Facts that cannot be known, such as raft snapshots, are left out, which the
- * planner reads as "no objection". Every step is checked again against the real hosts before it begins.
- */
 
 
 
@@ -14327,10 +12791,6 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 
 
 
-/**
- * Returns what an observation of the hosts and the cluster will show once a step has succeeded. The function
- * is pure.
- */
 const observedAfter = (observed, step) => {
     const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed;
     const members = memberListAfter(observed, step);
@@ -14364,18 +12824,30 @@ const observedAfter = (observed, step) => {
         // A new certificate may have a name that etcd's authentication accepts.
         refused: refused.filter((refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name))),
         upgrade: upgradeFactsAfter(upgrade, cluster, step),
+        ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
         ...(observed.networks && { networks: observed.networks }),
         ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
         ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
         ...(usersUnread !== undefined && { usersUnread }),
     };
 };
-/** Stages that end with a new process of the member. */
+const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }) => {
+    const taken = stages.flatMap((stage) => (stage.kind === 'snapshot' ? stage.items : []));
+    const isDeleted = ({ member, path }) => taken.some((item) => item.member === member && item.deletes?.some((deleted) => deleted.path === path));
+    const unknown = { name: '', path: '', revision: '', time: '', size: 0, sha256: '', proven: false };
+    const added = taken.map(({ member, keeps }) => ({
+        ...unknown,
+        member,
+        clusterId,
+        release: target.release.version,
+        takenBy: target.operation,
+        complete: true,
+        inUse: true,
+        ...(keeps && { keep: keeps }),
+    }));
+    return { ...listing, found: [...added, ...found.filter((stored) => !isDeleted(stored))] };
+};
 const STARTS = ['join', 'relocate', 'roll'];
-/**
- * Returns the names of the members that are known to serve when the step ends, because it starts them or
- * gives them a new address or certificate.
- */
 const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
 const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
     const removed = stages.flatMap((stage) => stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : []);
@@ -14392,7 +12864,6 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
     }
     return [...rows.values()];
 };
-/** The leader is assumed to stay the same. */
 const statusesAfter = (before, hosts, step) => {
     const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
     const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(step.stages, ...STARTS);
@@ -14406,10 +12877,6 @@ const statusesAfter = (before, hosts, step) => {
         return { ...data, member, version: binaries.etcd?.version ?? '' };
     });
 };
-/**
- * Forecasts that each host is connected to all other members that are up, as the step's health checks ensure.
- * The hosts are unchanged if `serving` is empty, because the step then checks no member.
- */
 const withLivePeers = (hosts, listed, serving) => {
     if (serving.length === 0)
         return hosts;
@@ -14433,10 +12900,6 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
         rows: rows.filter((stored) => !completed.includes(stored.member) && !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameMembers */ .Od)(stored.rows, cluster.members)),
     };
 };
-/**
- * Forecasts a host's facts after a step, from the stages that work on it, or from the `setup` of its unit if
- * it has one. Always drops `unconfirmed`, `downgradeNote` and `raftMembers`.
- */
 const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) => {
     const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
     const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
@@ -14472,10 +12935,6 @@ const withoutNotedDependents = ({ service: { notedDependents, ...service }, ...h
     ...host,
     service,
 });
-/**
- * Forecasts a host in its new layout: the old unit is gone, the new places have release, CA file, key, unit
- * and data, and the service is enabled. Needs `adopted` and `destination`, else only drops facts.
- */
 const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, ...host }, work) => {
     if (!adopted || !destination)
         return host;
@@ -14485,7 +12944,6 @@ const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, .
     const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposed };
     return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce((changed, effect) => effect(changed, work), moved);
 };
-/** The checksum of a new binary is a placeholder. */
 const withRelease = (host, { target }) => {
     const { version } = target.release;
     const binary = host.binaries.etcd?.version === version ? host.binaries.etcd : { version, sha256: `(of ${version})` };
@@ -14535,7 +12993,6 @@ const withDataAndEnabled = (host, { target, member, cluster }) => {
         service: { ...host.service, unitFileState: 'enabled' },
     };
 };
-/** Forecasts a host whose member has just started on the files that the host has by then. */
 const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSnapshot, ...host }, { target }) => ({
     ...host,
     ...(host.environment && { environment: { given: host.environment.given } }),
@@ -14548,7 +13005,6 @@ const withNewProcess = ({ damaged, deleted, locked, addresses, unitHolds, raftSn
         argv: (target.layout.adopted && host.process?.argv) ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? [],
     },
 });
-/** Forecasts a host whose service is stopped and disabled, and whose data is set aside. */
 const withoutMember = ({ dataOf, damaged, deleted, locked, addresses, peers, handshake, ...host }) => ({
     ...host,
     hasMemberData: false,
@@ -14556,7 +13012,6 @@ const withoutMember = ({ dataOf, damaged, deleted, locked, addresses, peers, han
     listeners: [],
     service: { ...host.service, activeState: 'inactive', subState: 'dead', unitFileState: 'disabled' },
 });
-/** Forecasts an adopted member after it was restarted with a new drop-in. */
 const withDropIn = (host, { settled: unitText, config }) => {
     const { adopted, service } = host;
     const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
@@ -14601,13 +13056,6 @@ const withDropIn = (host, { settled: unitText, config }) => {
 
 
 
-/**
- * Returns the steps that bring members to the CA in `ca-cert`; undefined if no old CA has to be dropped, or
- * another tool owns the CA files. Members first trust both CAs, then get new certificates, then trust only
- * the new CA, because etcd reads its CA file only at the start (client/pkg/transport/listener.go). Clients
- * must trust the new CA before the second step, so only the first is returned unless `ca-rotation` is
- * `finish`.
- */
 const caChangeSteps = ({ certificates, layouts }, hosts, now) => {
     // The CA files of another tool are never changed (adopted/certificates.ts).
     if (layouts !== undefined)
@@ -14626,11 +13074,6 @@ const caChangeSteps = ({ certificates, layouts }, hosts, now) => {
         { ...certificates, caChange: { step: 'drop', oldPem } },
     ];
 };
-/**
- * Returns the PEM of the CAs that every member's CA file has and `ca-cert` lacks. A CA that only some members
- * have is left out, so that it is neither spread nor brought back. An expired CA counts only while a member
- * still has a certificate from it.
- */
 const oldCas = (caPem, hosts, now) => {
     if (caPem === '')
         return '';
@@ -14641,11 +13084,6 @@ const oldCas = (caPem, hosts, now) => {
         .map(({ pem }) => pem)
         .join('');
 };
-/**
- * Returns the states that the cluster passes through, in order. Some may be reached already. If the CA
- * changes too, members trust both CAs from the first rolling restart on. The old CA is dropped last, on the
- * final release.
- */
 const waypointsTo = (asked, observed, now) => {
     const upgradesNone = asked.stopAfter === 0 || (asked.stopAfter === 'all-but-one' && asked.members.length === 1);
     const releases = upgradesNone
@@ -14662,11 +13100,6 @@ const waypointsTo = (asked, observed, now) => {
         ...others.map((step) => ({ ...asked, certificates: step })),
     ];
 };
-/**
- * Returns the waypoints that etcd's rules require (etcd/releases/upgrade-rules.ts), with `asked` last; only
- * `asked` if no stop is needed or possible. If a member is down and cannot start on 3.6, the only stop is the
- * others' release.
- */
 const upgradePath = (asked, observed) => {
     const { version } = asked.release;
     const from = observed.hosts.map((host) => ({
@@ -14692,11 +13125,6 @@ const upgradePath = (asked, observed) => {
     }));
     return first === undefined ? [asked] : [first, ...others, asked];
 };
-/**
- * Adds a first stop on the running 3.5 release if the next one is 3.6 and the members have v2 requests in
- * their log. Its restarts make them save a raft snapshot, which 3.6 then starts from. The stop is not
- * repeated if it had no effect.
- */
 const withV2LogCleared = (path, asked, observed) => {
     const running = observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersion */ .aw)(host, observed.cluster));
     const version = running.find((one) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(running, one)) ?? '';
@@ -14714,10 +13142,6 @@ const withV2LogCleared = (path, asked, observed) => {
     return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path];
 };
 const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.value;
-/**
- * Adds a stop that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
- * loses that flag with its upgrade, so those that `stop-after` holds back would keep it for days.
- */
 const withTemporaryFlagRemoved = (path, asked, observed) => {
     if (asked.stopAfter === undefined)
         return path;
@@ -14734,10 +13158,6 @@ const withTemporaryFlagRemoved = (path, asked, observed) => {
         !(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
     return isLeftOver ? [stopOn(version), asked] : path;
 };
-/**
- * Checks whether the upgrade from `release` to `next` needs a raft log without old entries, because `next`
- * fails to start on those that older releases may have left.
- */
 const needsFreshLog = (release, next) => _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .HOPS */ .Jq.some((hop) => hop.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(release) && hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(next) && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__/* .oldLogObstacle */ .dU)(hop, next) !== undefined);
 const withFrequentRaftSnapshots = (etcd) => ({
     ...etcd,
@@ -14765,6 +13185,8 @@ __webpack_require__.d(__webpack_exports__, {
 var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
@@ -14804,7 +13226,6 @@ var places = __webpack_require__(75480);
 // EXTERNAL MODULE: ./src/plan/members/copy-model.ts
 var copy_model = __webpack_require__(35878);
 ;// CONCATENATED MODULE: ./src/plan/tls/obstacles.ts
-/** Finds what keeps another tool's cluster from getting TLS while it serves. */
 
 
 
@@ -14812,7 +13233,6 @@ var copy_model = __webpack_require__(35878);
 
 
 
-/** Reports TLS settings of the other tool that plain HTTP has kept without effect, and that would do harm. */
 const unusedSettingFindings = (member, host, now) => {
     const settings = (0,added_tls/* startFlagsOf */.VP)(host);
     const { files, adopted } = host;
@@ -14843,7 +13263,6 @@ const unusedSettingFindings = (member, host, now) => {
         next,
     }));
 };
-/** Reports the settings of a member that leave no way to TLS with a CA while it serves. */
 const tlsObstacles = (member, host, now) => {
     const settings = (0,added_tls/* startFlagsOf */.VP)(host);
     return [
@@ -14889,12 +13308,11 @@ const tlsObstacles = (member, host, now) => {
 
 
 
-/** Returns the hosts of the members that stay and have another tool's unit; none unless `tls` is set. */
+
 const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : members)
     .map((member) => (0,hosts/* hostOf */.w)(observed, member))
     .filter(adopted/* isAdopted */.YP)
     .filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
-/** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
 const openTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* startFlagsOf */.VP)(host), step)));
 const refusalOfTls = (desired, observed, now) => (0,blocked/* blockedIfAny */.mV)('the cluster cannot be moved to TLS', [
     ...hostsToSecure(desired, observed).flatMap((host) => (0,findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), tlsObstacles(desired.members.find(({ name }) => name === host.member), host, now))),
@@ -14923,13 +13341,11 @@ const effectsOnClients = (desired, host) => {
         ...(0,findings/* when */.z)(local !== undefined && !(0,cluster_desired/* isGiven */.qR)(desired, 'local-http-listener'), `tools on its host need TLS at port ${local?.port} of loopback too, unless local-http-listener is true`),
     ];
 };
-/** Returns a member with the URLs that it has after a step. Its client port has TLS before the last. */
 const memberAfter = (step, member) => ({
     ...member,
     ...(step === 'peers' && { peerUrl: (0,cluster_member/* withScheme */.GV)(member.peerUrl, 'https') }),
     ...(step === 'close' && { clientUrl: (0,cluster_member/* withScheme */.GV)(member.clientUrl, 'https') }),
 });
-/** Plans or refuses one step, for a cluster that is as `reached` asks in everything else. */
 const planTlsStep = (reached, observed, step, now) => {
     const members = reached.members.map((member) => memberAfter(step, member));
     const desired = { ...reached, members, tlsStep: step };
@@ -14940,14 +13356,10 @@ const planTlsStep = (reached, observed, step, now) => {
     const restarted = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
     const clientEffects = hostsToSecure(desired, observed)
         .filter(({ member }) => restarted.includes(member))
-        .flatMap((host) => effectsOnClients(desired, host).map((effect) => `${host.member}: ${effect}`));
+        .flatMap((host) => effectsOnClients(desired, host).map((effect) => (0,member_sentence/* ofMember */.mB)(host.member, effect)));
     const summary = (0,plan_plan/* summaryOf */.YG)(plan.clusterId, `restart ${(0,src_text/* count */.U9)(restarted.length, 'member')} ${PURPOSES[step]}`);
     return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } };
 };
-/**
- * Checks whether members must get TLS in their current layout, which `current` has, before they get this
- * action's. False if that layout would be refused afterwards anyway.
- */
 const needsTlsBeforeLayout = (current, observed) => {
     const { members, tls } = current;
     const { members: listed = [], statuses = [] } = observed.cluster ?? {};
@@ -14957,11 +13369,6 @@ const needsTlsBeforeLayout = (current, observed) => {
         new Set(statuses.map(({ version }) => version)).size === 1 &&
         (tls === 'only' || !members.some(({ clientUrl }) => (0,cluster_member/* isPlainUrl */.Aj)(clientUrl))));
 };
-/**
- * Returns the inputs as the observation after a step toward TLS will complete them: with the members' new
- * URLs or, for `layout: own`, the new settings that the members inherit. After any other step, the inputs are
- * returned unchanged.
- */
 const inputsAfterTlsStep = (asked, target, forecast) => {
     if (target.tlsStep === undefined)
         return asked;
@@ -14972,7 +13379,6 @@ const inputsAfterTlsStep = (asked, target, forecast) => {
     const { inherited, ...etcd } = asked.etcd;
     return { ...asked, etcd: (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, etcd }, forecast).etcd };
 };
-/** Returns a note if `tls: both` meets a cluster without plain HTTP, where it may be meant as a way back. */
 const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when */.z)(operation === 'deploy' &&
     tls === 'both' &&
     cluster !== undefined &&
@@ -15023,7 +13429,6 @@ var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/pki/trust.ts
 var trust = __webpack_require__(69818);
 ;// CONCATENATED MODULE: ./src/plan/unset-inputs/kept-certificates.ts
-/** Fills in the inputs for certificates that are left out, from the certificates that the members have. */
 
 
 
@@ -15033,11 +13438,6 @@ var trust = __webpack_require__(69818);
 
 
 const KEYS = ['rsa-2048', 'rsa-3072', 'rsa-4096', 'ecdsa-p256', 'ecdsa-p384'];
-/**
- * Returns the members' server or peer certificates that were issued by `ca-cert`, or by a CA that all members
- * trust. Others are ignored, or a host could get any subject and name signed by putting them into a
- * certificate of its own.
- */
 const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
     const bundles = present.map(({ host }) => host.files.ca?.text ?? '');
     const trusted = [caPem, ...(0,trust/* otherCasInAll */.o$)(bundles, caPem).map(({ pem }) => pem)].join('\n');
@@ -15046,10 +13446,6 @@ const trustedCertificates = ({ certificates: { caPem } }, present, role) => {
         .filter((pem) => (0,trust/* isTrustedBy */.Z8)(pem, trusted))
         .flatMap((pem) => (0,certificate/* readCertificate */.w$)(pem) ?? []);
 };
-/**
- * Returns the certificate settings with mode, subject, key type and extra names as the members' present
- * certificates have them, unless an input sets them.
- */
 const keptCertificates = (asked, observed, present) => {
     const keep = (0,present_members/* inputChooser */.ue)(asked);
     const { certificates } = asked;
@@ -15095,10 +13491,6 @@ const keptCertificates = (asked, observed, present) => {
         ]),
     };
 };
-/**
- * Returns DNS names (lower case, no final dot) and then IP addresses, each once and in the form in which they
- * are compared.
- */
 const canonicalSans = (names) => {
     const { dns, ips } = (0,der/* splitSansByKind */.DS)(names);
     return [...dns, ...ips];
@@ -15108,13 +13500,7 @@ const sansOfMajority = (leaves) => {
     const all = leaves.flatMap(sansIn);
     return canonicalSans(all).filter((name) => 2 * all.filter((other) => other === name).length > leaves.length);
 };
-/** Clients may connect by any name or address that one of the certificates covers. */
 const sansOfAny = (leaves) => canonicalSans(leaves.flatMap(sansIn));
-/**
- * Returns the addresses of present and removed members, which are not to be kept as extra names in new
- * certificates. The old address of a member that has moved and stays is not returned: its host still
- * connects from there, so certificates must keep it.
- */
 const memberAddresses = (asked, { cluster, hosts }, present) => {
     const staying = present.filter(({ host }) => hosts.indexOf(host) < asked.members.length);
     const urls = [
@@ -15141,10 +13527,6 @@ var peer_names = __webpack_require__(729);
 
 
 
-/**
- * Returns `{ membersOnly: true }` if most members have the flag for it, and for a new cluster whose subject
- * has a common name that no client is to get. Otherwise returns `{}`.
- */
 const keptMembersOnly = ({ subject, clients = [] }, hosts, present) => {
     const isNew = present.length === 0 && hosts.every(leavesPeerPortToUs);
     const kept = present.map(({ settings }) => settings.value(peer_names/* ALLOWED_CN */.Dz) !== '');
@@ -15152,7 +13534,6 @@ const keptMembersOnly = ({ subject, clients = [] }, hosts, present) => {
     const isOnlyTheirs = (0,peer_names/* canBeAllowed */.SU)(name) && (0,peer_names/* clientsNamed */.wV)(clients, [name]).length === 0;
     return (0,present_members/* mostCommon */.fA)(kept, isNew && isOnlyTheirs) ? { membersOnly: true } : {};
 };
-/** Checks that a host has no member, and no variable with which etcd would refuse the flag. */
 const leavesPeerPortToUs = ({ hasMemberData, process, unitHolds = [], environment }) => !hasMemberData &&
     process === undefined &&
     unitHolds.length === 0 &&
@@ -15172,10 +13553,6 @@ const leavesPeerPortToUs = ({ hasMemberData, process, unitHolds = [], environmen
 
 
 
-/**
- * Fills in the inputs that are not set from what the cluster has: ports, names, layout, settings and
- * certificates. Leaving members get their listed address. `observed` must be in the order of `hosts`.
- */
 const fillUnsetInputs = (asked, observed) => {
     const present = (0,present_members/* presentMembers */.P6)(asked, observed.hosts);
     const units = observed.hosts.map((host) => present.find((one) => one.host === host));
@@ -15195,11 +13572,6 @@ const fillUnsetInputs = (asked, observed) => {
         certificates,
     };
 };
-/**
- * Fills in the ports, names, layout and settings that are not set from the hosts' units alone, so that the
- * first observation is made where the members probably are. `unitTexts` is in the order of `hosts`. A wrong
- * guess only costs another observation.
- */
 const guessUnsetInputs = (asked, unitTexts) => {
     const units = unitTexts.map(present_members/* describeOurUnit */.Aj);
     const known = units.filter((unit) => unit !== undefined);
@@ -15213,12 +13585,6 @@ const guessUnsetInputs = (asked, unitTexts) => {
         etcd: keptSettings(located, known, flags/* METRICS_PORT */.Ip),
     };
 };
-/**
- * Copies the member names, certificate settings and inherited flags from `found` into `asked`, so that they
- * stay the same for the rest of a run. A later observation could miss the name of a member that is being
- * replaced, take a removed member's address for an extra SAN, or miss a flag that an upgrade overrides
- * temporarily.
- */
 const withSettledInputs = (asked, found) => {
     const { certificates, etcd } = found;
     const names = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(found).map(({ name }) => name);
@@ -15229,12 +13595,7 @@ const withSettledInputs = (asked, found) => {
         leftOut: (asked.leftOut ?? []).filter((input) => !input.startsWith('certificate-')),
     };
 };
-/** `names` is in the order of `hosts`. */
 const withNames = (asked, names) => (0,cluster_desired/* withMembersReplaced */.U7)(asked, (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map((member, index) => ({ ...member, name: names[index] })));
-/**
- * Checks whether the hosts must be read again, because `next` has another layout, other members or other
- * metrics ports than `lookedWith`.
- */
 const needsAnotherPass = (lookedWith, next) => {
     const scope = (desired) => JSON.stringify([
         Object.entries(desired.layout).sort(),
@@ -15243,10 +13604,6 @@ const needsAnotherPass = (lookedWith, next) => {
     ]);
     return scope(lookedWith) !== scope(next);
 };
-/**
- * Gives each member marked `leave` its address from etcd's member list. A member is skipped if the unit on
- * its host is for another name, or a line of `hosts` has that address.
- */
 const withLeavingAsListed = (asked, { cluster }, present) => {
     const taken = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked).map(({ peerUrl }) => (0,cluster_member/* urlHostname */.ry)(peerUrl));
     const asListed = (member) => {
@@ -15286,13 +13643,7 @@ const withKeptPortsAndNames = (asked, { hosts, cluster }, present) => {
     });
     return withNamesIfDistinct(atPorts, names);
 };
-/** `names` is in the order of `hosts`. */
 const withNamesIfDistinct = (asked, names) => new Set(names).size < names.length ? asked : withNames(asked, names);
-/**
- * Returns the name that `hosts` gives a member, or else a valid one from the member list or its unit, or else
- * its default name. A unit with another address does not count, because it may be on a copy of another
- * member's disk.
- */
 const keptName = ({ name, address }, own, listed = '') => {
     const found = listed || (own?.address === address ? (own.name ?? '') : '');
     return name === (0,cluster_member/* defaultMemberName */.f6)(address) && /^[\w.:@-]{1,253}$/.test(found) ? found : name;
@@ -15309,10 +13660,6 @@ const keptLayout = (asked, present, free) => {
         ...keptDirectories(asked, present, free.dataDir),
     };
 };
-/**
- * Returns the data and WAL directories as the inputs set them, or else as most members have them, with the
- * layout's marks for inherited ones. Even `layout: own` moves them only if an input asks for it.
- */
 const keptDirectories = (asked, present, usual = asked.layout.dataDir) => {
     const dataDir = (0,present_members/* inputChooser */.ue)(asked)('data-dir', asked.layout.dataDir, present.map((one) => one.dataDir), usual);
     const log = (0,present_members/* mostCommon */.fA)(present.map((one) => one.log), '');
@@ -15325,7 +13672,6 @@ const keptDirectories = (asked, present, usual = asked.layout.dataDir) => {
         ...(inherits && log !== '' && walDir === log && { isLogInWalDir: true }),
     };
 };
-/** `freePort` is the metrics port if no member has one. */
 const keptSettings = (asked, present, freePort) => {
     const keep = (0,present_members/* inputChooser */.ue)(asked);
     const { metricsUrls: askedUrls = [], ...etcd } = asked.etcd;
@@ -15340,10 +13686,6 @@ const keptSettings = (asked, present, freePort) => {
         ...(metricsPort !== flags/* METRICS_PORT */.Ip && { metricsPort }),
     };
 };
-/**
- * Returns the settings that each member keeps from the unit of the tool that set it up; a new member gets
- * what most others have. Returns nothing if no member has any, or `desired` has them already.
- */
 const keptInheritance = (desired, { hosts }, present) => {
     const all = present.flatMap(({ inherited }) => inherited ?? []);
     if (all[0] === undefined || desired.etcd.inherited)
@@ -15402,7 +13744,6 @@ const keptInheritance = (desired, { hosts }, present) => {
 
 
 
-/** Reports flags in `etcd-args` that the release X.Y.Z does not know. `next` is the advice to give. */
 const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it out') => etcd.args.flatMap((flag) => {
     const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .whyFlagUnknown */ .RD)(version, flag);
     if (why === undefined)
@@ -15416,10 +13757,6 @@ const unknownFlagFindings = ({ etcd }, version, next = 'correct it, or leave it 
         },
     ];
 });
-/**
- * Blocks a deploy whose `etcd-args` would add an unsafe flag to a member. A cluster that already runs with
- * the flag keeps it, so that its workflow goes on working. Other findings of the plan are kept.
- */
 const blockNewRisks = (plan, desired, observed) => {
     const findings = desired.operation === 'deploy' ? newRiskFindings(desired, observed) : [];
     if (findings.length === 0)
@@ -15428,7 +13765,6 @@ const blockNewRisks = (plan, desired, observed) => {
         ? { ...plan, findings: [...plan.findings, ...findings] }
         : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('etcd-args contains flags that cannot be added to a member', { findings });
 };
-/** Reports unsafe flags in `etcd-args`, except those that all members of an existing cluster have. */
 const newRiskFindings = ({ etcd }, { hosts }) => {
     // A unit on a host without data belongs to no cluster.
     const members = hosts.filter((host) => host.hasMemberData && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .serviceSettings */ .xw)(host) !== undefined);
@@ -15457,16 +13793,11 @@ const hasUnsafeFlag = (host, { name }) => [(0,_etcd_settings_settings_js__WEBPAC
         const { value } = settings.get(known);
         return value !== undefined && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', { name: known, value })?.verdict === 'kept';
     }));
-/** A flag may have different names in different releases, because many flags began as experimental. */
 const flagAliases = (name) => [
     name,
     name.startsWith('experimental-') ? name.slice('experimental-'.length) : `experimental-${name}`,
     ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(name === 'log-outputs', 'log-output'),
 ];
-/**
- * Resolves `version`. If it is not set, each member keeps its release, an unfinished bootstrap keeps the one
- * that it started with, and a new cluster gets the recommended one. Returns findings if that is unclear.
- */
 const resolveRelease = (desired, observed, situation) => {
     if (desired.release.version !== '')
         return { ok: true, release: desired.release, logLine: '' };
@@ -15476,10 +13807,6 @@ const resolveRelease = (desired, observed, situation) => {
 };
 const SET_VERSION = 'set version to the release that every member should run';
 const SET_VERSION_OR_STAGE = `${SET_VERSION}, with stop-after if a staged upgrade is to stay where it is`;
-/**
- * Keeps the different releases that the members run between the stages of an upgrade. Undefined if they run
- * one release, during a downgrade, or if a member would start a release that no other member is running.
- */
 const releasesOfStagedUpgrade = (desired, observed) => {
     const { hosts, cluster } = observed;
     const versions = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersions */ .RI)(observed);
@@ -15496,10 +13823,6 @@ const releasesOfStagedUpgrade = (desired, observed) => {
         logLine: 'version is not set: each member keeps the version that it runs',
     };
 };
-/**
- * Returns the release that all members run and would start again, or findings if there is none. Half a
- * downgrade is undone, because the consent to it was for one run.
- */
 const releaseOfCluster = (desired, { hosts, cluster }) => {
     const members = hosts.map((host) => ({ host, runs: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_9__/* .servedVersion */ .aw)(host, cluster) }));
     const versions = new Set(members.map(({ runs }) => runs));
@@ -15547,10 +13870,6 @@ const whyReleaseNotKept = ({ layout }, host, runs) => {
         ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(etcdctl === undefined, `there is no ${path}ctl to query it with`),
     ];
 };
-/**
- * Returns the release that a bootstrap was started with, or else the recommended one. Returns findings if the
- * hosts started with different releases.
- */
 const releaseOfBootstrap = (desired, { hosts }) => {
     const ours = hosts.flatMap(({ member, bootstrapMarker: marker }) => {
         const version = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .bootstrapMarker */ .Zn)(desired))
@@ -15576,7 +13895,7 @@ const releaseOfBootstrap = (desired, { hosts }) => {
         ? {
             ok: true,
             release: { ...desired.release, version: _etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$ },
-            logLine: `version is not set: using etcd ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$}, which this version of the action recommends`,
+            logLine: `version is not set: using etcd ${_etcd_releases_release_js__WEBPACK_IMPORTED_MODULE_3__/* .RECOMMENDED */ .Q$}, the default for a new cluster`,
         }
         : {
             ok: true,
@@ -15587,23 +13906,13 @@ const releaseOfBootstrap = (desired, { hosts }) => {
 const installedVersionIfHasData = ({ member, hasMemberData, binaries }) => hasMemberData && binaries.etcd !== undefined && binaries.etcd.version !== ''
     ? [{ member, version: binaries.etcd.version }]
     : [];
-/**
- * The placeholder for a generated token in plans and digests, which must be the same each time. No input can
- * have this value.
- */
 const NEW_TOKEN = '(unique)';
-/** Fills in an unset `cluster-token`: from an unfinished bootstrap, or else with `NEW_TOKEN`. */
 const withBegunToken = (asked, { hosts }) => asked.etcd.clusterToken === '' ? withToken(asked, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_12__/* .begunToken */ .z_)(asked, hosts) ?? NEW_TOKEN) : asked;
 const withNewToken = (desired, generated) => desired.etcd.clusterToken === NEW_TOKEN ? withToken(desired, generated) : desired;
 const withToken = (desired, clusterToken) => ({
     ...desired,
     etcd: { ...desired.etcd, clusterToken },
 });
-/**
- * Returns `desired` with the flags that each member keeps: its cluster token, and tuning values that this
- * action once set. `NEW_TOKEN` becomes the first kept token, or empty, since etcd reads the token only at
- * bootstrap.
- */
 const withKeptFlags = (desired, asked, { hosts }, tuning = _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .TUNING */ .oT) => {
     const kept = desired.members.flatMap(({ name }) => {
         const host = hosts.find(({ member }) => member === name);
@@ -15671,21 +13980,14 @@ var client_access = __webpack_require__(70532);
 // EXTERNAL MODULE: ./src/plan/users/client-auth.ts
 var client_auth = __webpack_require__(90128);
 ;// CONCATENATED MODULE: ./src/plan/users/difference.ts
-/** How a user differs from what it must be, and what removes the difference. */
 
 
 
 const rangeKey = ({ from, to }) => JSON.stringify([from, to]);
-/** Returns one text for all sets of permissions that allow reading and writing in the same ranges. */
 const essenceOf = (permissions) => ['read', 'write']
     .map((right) => [...new Set(permissions.filter((one) => (0,auth_users/* includesRight */.Iq)(one, right)).map(rangeKey))].sort())
     .join('\n');
 const SAME_RIGHTS = { grants: [], revokes: [], gains: [], loses: [] };
-/**
- * Returns the change that gives a user exactly its declared permissions; undefined if the roles that the user
- * `has` already give them. Roles other than the action's own are never edited, because other users may have
- * them.
- */
 const rightsChange = (user, has, seen) => {
     if (user.isRoot)
         return has.includes(auth_users/* ROOT */.Dl) ? undefined : { ...SAME_RIGHTS, gains: [auth_users/* ROOT */.Dl] };
@@ -15705,7 +14007,6 @@ const rightsChange = (user, has, seen) => {
         loses: has.filter((role) => role !== own),
     };
 };
-/** Returns what is done about the password of a user that exists, and why; undefined if nothing is. */
 const passwordChange = ({ name, usesPassword }, { password }, { seen, switchesOn, etcdUser }) => {
     if (!usesPassword)
         return undefined;
@@ -15723,20 +14024,17 @@ const passwordChange = ({ name, usesPassword }, { password }, { seen, switchesOn
 };
 const containsRange = (outer, { from, to }) => outer.from <= from &&
     (outer.to === keys/* ALL_KEYS */.nX.to || (to !== keys/* ALL_KEYS */.nX.to && from < outer.to && to <= outer.to));
-/** Returns the reads and writes in `permissions` that a user's declared prefixes no longer cover. */
 const uncoveredBy = ({ isRoot, grants }, permissions) => permissions.flatMap((held) => ['read', 'write'].flatMap((right) => {
     const isKept = isRoot ||
         grants.some((grant) => (0,auth_users/* includesRight */.Iq)(grant, right) && containsRange((0,auth_users/* permissionOf */.Fp)(grant), held));
     return (0,plan_findings/* when */.z)((0,auth_users/* includesRight */.Iq)(held, right) && !isKept, { ...held, right });
 }));
 const permissionsOfRoles = (names, { roles }) => roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions);
-/** Checks whether a user can now read keys, through any of its roles, that it will not be able to read. */
 const losesReadAccess = (user, seen) => {
     const has = seen.users.find(({ name }) => name === user.name)?.roles ?? [];
     const held = has.includes(auth_users/* ROOT */.Dl) ? [{ ...keys/* ALL_KEYS */.nX, right: 'read' }] : permissionsOfRoles(has, seen);
     return uncoveredBy(user, held).some(({ right }) => right === 'read');
 };
-/** The description includes every permission and role that the user loses. */
 const describeRightsChange = (user, { revokes, loses }, seen) => {
     // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
     const staying = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], seen).filter((one) => !revokes.includes(one));
@@ -15746,7 +14044,6 @@ const describeRightsChange = (user, { revokes, loses }, seen) => {
     ];
     return `it gets ${(0,auth_users/* describeRights */.RH)(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`;
 };
-/** Returns what makes a user what it must be; undefined if it is. */
 const userChange = (user, question) => {
     const { name, usesPassword, neededAs } = user;
     const existing = question.seen.users.find((candidate) => candidate.name === name);
@@ -15777,10 +14074,6 @@ const userChange = (user, question) => {
 
 
 const CLOSE_WATCHES = 'to close them, run the restart operation after this deploy';
-/**
- * Warns of watches that outlive their permission. etcd checks it only when a watch is created
- * (server/etcdserver/api/v3rpc/watch.go, isWatchPermitted).
- */
 const openWatchWarnings = ({ users = [] }, { seen, endsOn }) => {
     if (!endsOn)
         return [];
@@ -15791,14 +14084,9 @@ const openWatchWarnings = ({ users = [] }, { seen, endsOn }) => {
     const names = users.filter((user) => losesReadAccess(user, seen)).map(({ name }) => name);
     return (0,plan_findings/* when */.z)(names.length > 0, `read access is revoked from ${names.join(', ')}, but watches that are already open keep receiving new values; ${CLOSE_WATCHES}`);
 };
-/**
- * Describes the effect on JWT tokens. Each holds the revision of the auth store, which every change raises
- * (server/auth/store.go, isOpPermitted).
- */
 const jwtEffects = ({ authConfigs, seen, endsOn, changes }) => (0,plan_findings/* when */.z)(seen.isOn && endsOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt), 'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"');
 
 ;// CONCATENATED MODULE: ./src/plan/users/plan-users.ts
-/** Plans `users` and `authentication`. They come last, when every member has its final settings. */
 
 
 
@@ -15818,10 +14106,6 @@ const jwtEffects = ({ authConfigs, seen, endsOn, changes }) => (0,plan_findings/
 
 
 
-/**
- * Plans to disable authentication if an earlier run enabled it and did not verify the logins, whatever the
- * inputs ask for now. Returns undefined if no run did that, or if the members must be brought back first.
- */
 const planUnprovenSwitch = (observed) => {
     const { hosts, cluster, silent = [] } = observed;
     const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
@@ -15842,20 +14126,10 @@ const planUnprovenSwitch = (observed) => {
         units: [],
     };
 };
-/** A new cluster has no users. */
 const NO_USERS = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] };
-/**
- * The checks apply whenever authentication is enabled, whichever inputs are set. If that is unknown, only a
- * certificate without a CN has to wait for them, because issuing it cannot be rolled back.
- */
 const needsUserChecks = (desired, { cluster, users, usersUnread }) => (0,auth_users/* managesUsers */.F8)(desired) ||
     users?.isOn === true ||
     ((0,auth_users/* hasNamelessClients */.lj)(desired) && (cluster === undefined || usersUnread !== undefined));
-/**
- * Adds the work on users to the step that would end a run. That work becomes part of a bootstrap, or of a
- * step that changes no member. After any other step it is a separate step, so that it is based on a new
- * observation.
- */
 const withUsersLast = (step, observed) => {
     const { plan, target } = step;
     if (!needsUserChecks(target, observed) || plan.kind === 'blocked' || !target.isFinal)
@@ -15886,9 +14160,7 @@ const withUsersWork = (plan, work, { cluster }) => {
             : { followedBy: [...(plan.followedBy ?? []), work.summary] }),
     };
 };
-/** Before it, members could end up with different data once authentication is on (etcd issue 14571). */
 const FIRST_SOUND_RELEASE = '3.5.6';
-/** Plans the work on users in a cluster whose members are as `desired` says, or refuses it. */
 const planUsers = (desired, observed) => {
     const seen = observed.users;
     if (seen === undefined)
@@ -15936,7 +14208,6 @@ const planUsers = (desired, observed) => {
         clientEffects: [...remarks.clientEffects, ...jwtEffects(auth)],
     };
 };
-/** Reports a host that cannot run the timer, or try the logins on its member. */
 const missingProgramFindings = ({ hosts }, { switches = [], logins = [] }) => hosts.flatMap(({ member, offers, adopted, binaries }) => {
     const hasTimer = switches.some((item) => item.member === member && item.isOn);
     return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
@@ -15964,7 +14235,6 @@ const refusalOfUnreadUsers = (observed) => {
         findings: denied.length > 0 ? denied : [unread],
     });
 };
-/** All changes go through the first member, which also gets the timer. */
 const usersWorkOf = (desired, { hosts }, { seen, authConfigs }) => {
     const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired;
     const member = members[0].name;
@@ -16025,10 +14295,6 @@ const remarksOnUsers = (desired, { seen, authConfigs }) => {
         clientEffects: (0,plan_findings/* when */.z)(switchesOn, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
     };
 };
-/**
- * Returns an observation as it would have been without `user-passwords`; undefined if that makes no
- * difference.
- */
 const withoutComparedPasswords = (observed) => {
     const seen = observed.users;
     if (!seen?.users.some(({ password }) => password !== undefined))
@@ -16051,15 +14317,15 @@ const withoutComparedPasswords = (observed) => {
 /* harmony export */ });
 /* unused harmony export idleDependentWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
-/** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
 
 
 
 
-/** Stages that end with a member that was started, so that its dependents must run too. */
+
 const STARTING = [
     'resume',
     'force',
@@ -16073,35 +14339,25 @@ const STARTING = [
     'reboot',
     'restore-open',
 ];
-/** Returns the members whose etcd stays stopped after these stages. */
 const stoppedForGood = (stages) => {
     // A restore also switches the hosts that leave, but its verdict is only about those that stay.
-    const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'verify');
-    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
-    return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
+    const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'verify');
+    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
+    return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
 };
 const startedByCancel = (stages) => stages.flatMap(({ kind, items }) => kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : []);
-/**
- * Returns the members that these stages start and leave running. The units that depend on them must run
- * afterwards too.
- */
-const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
-/** Returns the members that these stages stop for longer than a restart. */
+const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
 const pausedIn = (stages) => [
-    ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
+    ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
     ...stages.flatMap(({ kind, items }) => kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : []),
 ];
-/**
- * Returns the names of units for a message: sorted, on one line, and cut to a limit. Control characters are
- * made harmless, because the names come from a host.
- */
-const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
+const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
 const effectOnRunningDependents = (stages, member) => {
     if (stoppedForGood(stages).includes(member))
         return 'stopped with etcd, and not started again';
     if (pausedIn(stages).includes(member))
         return 'stopped with etcd, and started again once it is back';
-    return (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
+    return (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
         ? 'restarted with etcd'
         : undefined;
 };
@@ -16109,29 +14365,19 @@ const dependentEffects = (stages, hosts) => hosts.flatMap(({ member, service: { 
     const fate = effectOnRunningDependents(stages, member);
     const stopped = notedDependents.filter((unit) => !dependents.includes(unit));
     return [
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(fate !== undefined && dependents.length > 0, `${member}: ${listUnits(dependents)} will be ${fate}`),
-        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), `${member}: ${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(fate !== undefined && dependents.length > 0, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${listUnits(dependents)} will be ${fate}`)),
+        ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`)),
     ];
 });
-/**
- * Returns a warning for each host on which these stages start etcd, but not the enabled units that need it
- * and are down. Such a unit may have stopped with etcd, or been stopped on purpose, so starting it is left to
- * the user.
- */
 const idleDependentWarnings = (stages, hosts) => hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
     const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit));
     return idle.length > 0 && startedIn(stages).includes(member)
-        ? `${member}: this run does not start enabled units that need etcd and are down; start them afterwards with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${idle.toSorted()}`}`
+        ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `this run does not start enabled units that need etcd and are down; start them afterwards with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${idle.toSorted()}`}`)
         : [];
 });
-/** Returns a warning for each host with units that an earlier run has started in vain. */
 const leftDownWarnings = (hosts) => hosts.flatMap(({ member, service: { downDependents } }) => downDependents
-    ? `${member}: these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`
+    ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`)
     : []);
-/**
- * Adds to each step of a plan what it does to the units that depend on etcd, before its other effects on
- * clients. The first step also warns of such units that stay down.
- */
 const withDependentEffects = (plan, hosts) => {
     if (plan.kind === 'blocked')
         return plan;
@@ -16161,23 +14407,21 @@ const withDependentEffects = (plan, hosts) => {
 /* harmony export */   E: function() { return /* binding */ flagsDroppedFrom; },
 /* harmony export */   u: function() { return /* binding */ withDroppedFlags; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
-/**
- * `etcd-args` is the whole list of a cluster's extra flags. A run whose list lacks one takes it away, which
- * nobody has written down anywhere: a copied workflow, or a cluster's list that replaces that of `defaults`.
- */
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19311);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49427);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52851);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80572);
 
 
 
@@ -16191,19 +14435,17 @@ const withDependentEffects = (plan, hosts) => {
 
 
 
-/**
- * Returns the flags that a member runs with, that `etcd-args` does not name, and that the run removes or sets
- * back to a default. Leaves out risky ones, and those that `etcd-args` would not accept.
- */
+
+
 const flagsDroppedFrom = (asked, observed, member) => {
-    const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member)];
-    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
-    const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .keepsOtherLayout */ .H)(desired, host);
+    const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member)];
+    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host)?.all ?? [];
+    const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__/* .keepsOtherLayout */ .H)(desired, host);
     if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
         return [];
     const flagsAfter = isTheirs
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .aw)(host, observed.cluster))
-        : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_8__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_13__/* .servedVersion */ .aw)(host, observed.cluster))
+        : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)(desired, member);
     return running.flatMap(({ name, value, from }) => {
         // Our unit has only flags, and leaves the variables around it as they are.
         if (value === undefined || (!isTheirs && from !== 'flag'))
@@ -16213,10 +14455,10 @@ const flagsDroppedFrom = (asked, observed, member) => {
         const isUnnoticed = after !== value &&
             !desired.etcd.args.some((other) => other.name === name) &&
             // In our unit it follows the members' name, and goes only if `etcd-args` says whom to admit instead.
-            (isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
-            !(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value) &&
-            !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
-            (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
+            (isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__/* .ALLOWED_CN */ .Dz) &&
+            !(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .SNAPSHOT_COUNT */ .DR.value) &&
+            !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
+            (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
         return isUnnoticed ? [{ ...flag, after }] : [];
     });
 };
@@ -16224,9 +14466,9 @@ const withDroppedFlags = (plan, asked, observed) => {
     if (asked.operation !== 'deploy' || plan.stages.length === 0)
         return plan;
     const warnings = asked.members.flatMap((member) => flagsDroppedFrom(asked, observed, member).map(({ name, value, after }) => {
-        const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
-        const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
-        return `${member.name}: etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`;
+        const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_6__/* .redactValue */ .FI)(`--${name}`, after)}`;
+        const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_6__/* .redactValue */ .FI)(`--${name}`, value)}`;
+        return (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([name], `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`));
     }));
     return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
 };
@@ -16243,14 +14485,16 @@ const withDroppedFlags = (plan, asked, observed) => {
 /* harmony export */   _m: function() { return /* binding */ v2RestoreWarnings; },
 /* harmony export */   x_: function() { return /* binding */ v2KeysNotInSnapshot; }
 /* harmony export */ });
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(28895);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74445);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
-/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(51738);
+/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19311);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(28895);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
+/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51738);
+
 
 
 
@@ -16261,26 +14505,14 @@ const withDroppedFlags = (plan, asked, observed) => {
 
 const MANUAL = 'see docs/backup.md#keys-of-the-v2-api';
 const SAVE = 'save them with a GET of /v2/keys/?recursive=true';
-/**
- * Returns a phrase for the keys of the v2 API that a cluster has, or may have if they could not be listed.
- * Returns undefined if a listing showed none.
- */
 const describeV2KeysAtStake = ({ enabledOn, listed, stored, error }) => {
     if (listed)
-        return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(listed) : undefined;
+        return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .describeV2Keys */ .MD)(listed) : undefined;
     const why = enabledOn.length === 0 ? 'that API is off' : (error ?? 'no member that enables it answers');
-    const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(stored)}` : '';
+    const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .describeV2Keys */ .MD)(stored)}` : '';
     return `any keys of the v2 API (they could not be listed: ${why}${earlier})`;
 };
-/**
- * Returns a phrase for the keys of the v2 API that a cluster has or may have outside its database, and so in
- * no snapshot; undefined if there are none.
- */
 const describeV2KeysOutsideDatabase = ({ v2Keys }) => v2Keys && !v2Keys.areInDatabase ? describeV2KeysAtStake(v2Keys) : undefined;
-/**
- * Checks whether the user must still set `allow-v2-loss` before keys of the v2 API are lost. False if it is
- * set, the v2 API is off, or the cluster is down: keys that cannot be listed must not delay a recovery.
- */
 const v2LossNeedsConsent = ({ allowV2Loss }, { v2Keys, cluster }) => !allowV2Loss &&
     (v2Keys?.listed !== undefined ||
         (v2Keys?.error !== undefined && cluster?.statuses?.some(({ raft }) => raft !== undefined) === true));
@@ -16290,7 +14522,7 @@ const v2KeysNotInSnapshot = (observed) => {
         return [];
     const next = observed.v2Keys?.enabledOn.length
         ? `${SAVE}, or move their clients to the v3 API`
-        : `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`;
+        : (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`);
     return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`];
 };
 const v2RestoreFindings = (desired, observed) => {
@@ -16300,7 +14532,7 @@ const v2RestoreFindings = (desired, observed) => {
     return [
         {
             kind: 'v2-keys-dropped',
-            about: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .ABOUT_CLUSTER */ .Dw,
+            about: _plan_js__WEBPACK_IMPORTED_MODULE_5__/* .ABOUT_CLUSTER */ .Dw,
             problem: `would lose ${keys}, which no snapshot of etcd holds`,
             next: `${SAVE} if they are needed, then set allow-v2-loss: true (${MANUAL})`,
         },
@@ -16315,20 +14547,16 @@ const v2RestoreWarnings = (observed) => {
         ];
 };
 const startsWithV2 = (host) => {
-    const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startOf */ .GH)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host);
-    return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du).value);
+    const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host);
+    return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du).value);
 };
-/**
- * Returns the members that serve the v2 API before a step, and that the step restarts without it. If no
- * member serves it after the step, those that leave count too.
- */
 const membersLosingV2 = (plan, target, observed) => {
     const { v2Keys: { enabledOn = [] } = {}, cluster = { clusterId: '', members: [] } } = observed;
-    const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
-    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
+    const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
+    const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
     if (enabledOn.length === 0 || started.length + leaving.length === 0)
         return [];
-    const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__/* .observedAfter */ .r)({ ...observed, cluster }, { ...plan, target })
+    const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_7__/* .observedAfter */ .r)({ ...observed, cluster }, { ...plan, target })
         .hosts.filter((host) => started.includes(host.member)
         ? startsWithV2(host)
         : enabledOn.includes(host.member) && !leaving.includes(host.member))
@@ -16347,21 +14575,17 @@ const withV2SwitchOffChecked = (plan, target, observed) => {
     }
     const finding = {
         kind: 'v2-switched-off',
-        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...members),
+        about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutMembers */ .zp)(...members),
         problem: `would no longer serve ${keys}`,
-        next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+        next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`),
     };
-    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
+    return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
 };
-/**
- * Adds to a step the warning that its snapshot lacks keys of the v2 API, and a note if the step disables that
- * API. Blocks the step if disabling the API needs `allow-v2-loss`.
- */
 const withV2KeyChecks = (step, observed) => {
     if (step.plan.kind === 'blocked' || observed.v2Keys === undefined)
         return step;
     const { stages, warnings = [] } = step.plan;
-    const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`));
+    const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`));
     const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] };
     return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) };
 };
@@ -16369,7 +14593,7 @@ const withV2KeyChecks = (step, observed) => {
 
 /***/ }),
 
-/***/ 38470:
+/***/ 14634:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -16398,8 +14622,45 @@ var old_unit = __webpack_require__(28903);
 var present_members = __webpack_require__(78332);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
 var kept_inputs = __webpack_require__(35171);
+// EXTERNAL MODULE: external "node:timers/promises"
+var promises_ = __webpack_require__(58500);
+// EXTERNAL MODULE: ./src/observe/health/probe.ts
+var health_probe = __webpack_require__(34737);
+// EXTERNAL MODULE: ./src/run/health/client-collector.ts
+var client_collector = __webpack_require__(19699);
 // EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
+;// CONCATENATED MODULE: ./src/run/read-ahead.ts
+
+
+
+
+const openReadAhead = (desired, sites, firstPass) => {
+    if (desired.operation !== 'deploy')
+        return undefined;
+    const timeReads = (0,read_latency/* earlyReadTimer */.pU)(desired, sites, firstPass.observed);
+    let probe;
+    return {
+        start: async (run, observed) => {
+            if (!allServeRelease(desired, observed))
+                return;
+            probe = (0,health_probe/* withReadsAhead */.Xi)((0,client_collector/* probeFromHosts */.G)(run, sites), firstPass.recentReads);
+            // Planning blocks the event loop, so the commands must be sent first.
+            await (0,promises_.setImmediate)();
+        },
+        take: async () => {
+            const latencies = timeReads?.();
+            if (latencies)
+                await (0,read_latency/* giveHeadStart */.YC)(latencies);
+            return { probe, latencies };
+        },
+    };
+};
+const allServeRelease = ({ members, release }, { cluster, hosts }) => {
+    const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? [];
+    return [serving, hosts, cluster?.members].every((list) => list?.length === members.length);
+};
+
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -16425,7 +14686,6 @@ var search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/locate/adopted.ts
-/** Observes a cluster that another tool has set up, for the operations that configure members. */
 
 
 
@@ -16441,15 +14701,7 @@ var locate_sites = __webpack_require__(33680);
 
 
 
-/**
- * Checks whether an etcd's service or container has "events" in its name, while no input chooses a service or
- * port. Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
- */
 const isUnchosenEventsEtcd = (etcd, { serviceName, peerPort, clientPort }) => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner);
-/**
- * Searches the hosts for the cluster that `given` describes, and observes it at the places found. Returns
- * undefined if no member is another tool's or must leave its layout. Changes nothing. Throws Failure.
- */
 const observeAdopted = async (run, sessions, given) => {
     const members = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
     const searched = await Promise.all(members.map(async (member, index) => {
@@ -16485,21 +14737,12 @@ const observeAdopted = async (run, sessions, given) => {
     const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
     const { firstPass, ...located } = joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await firstPassAs(listed);
     (0,search/* requireToolkits */.Lo)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
-    const timeReads = (0,read_latency/* earlyReadTimer */.pU)(located.desired, located.sites, firstPass.observed);
-    return withPathFacts({
-        ...located,
-        timeReads,
-        observed: await firstPass.complete(),
-        recentReads: firstPass.recentReads,
-    });
+    const readAhead = openReadAhead(located.desired, located.sites, firstPass);
+    return withPathFacts({ ...located, observed: await firstPass.complete(), readAhead });
 };
 const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
     .map(({ name }) => name)
     .join();
-/**
- * Returns `found` with the `paths` and `addressesOfName` that a joining member needs to be set up like
- * another tool's members, read from the hosts.
- */
 const withPathFacts = async (found) => {
     const { desired, sites, observed } = found;
     const hosts = (0,model/* pathQuestions */.j2)(desired, observed.hosts).map(async (questions, index) => {
@@ -16515,11 +14758,6 @@ const withPathFacts = async (found) => {
     });
     return { ...found, observed: { ...observed, hosts: await Promise.all(hosts) } };
 };
-/**
- * Reads the service and files of one host's etcd, and returns its name, discovery and facts. A container gets
- * no facts. A host without etcd, or with this action's unit and no new layout ahead, gets no discovery
- * either.
- */
 const examineMemberOnHost = async (run, session, member, etcd) => {
     if (etcd === undefined)
         return { member, etcdName: '' };
@@ -16546,10 +14784,6 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
     const { discovery, facts } = (0,adopted_layout/* describeAdopted */.px)(member, examined, given);
     return { ...named((0,adopted_layout/* asRunningEtcd */.cE)(examined)), discovery, facts };
 };
-/**
- * Returns the inputs with the names, URLs, ports and layouts that the search of the hosts has shown. `model`
- * is the etcd of one member, and `listed` is the member list, if it is known.
- */
 const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, model, listed) => {
     const own = hosts.flatMap(({ member, etcdName: name }) => name === '' ? [] : { id: '', name, peerUrls: [member.peerUrl], clientUrls: [], isLearner: false });
     const everyone = (0,places/* withListedNames */.aU)(hosts.map(({ member }) => member), [...listed.filter(({ name }) => name !== ''), ...own]);
@@ -16573,12 +14807,6 @@ const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, m
 // EXTERNAL MODULE: ./src/run/locate/units.ts
 var units = __webpack_require__(58111);
 ;// CONCATENATED MODULE: ./src/run/locate/for-changes.ts
-/**
- * Finds and observes the members for the operations that configure them. The first pass of the observation
- * follows the inputs and the units, and runs only once if they describe the hosts. Otherwise its result shows
- * which places to inspect next. Only the last attempt is completed, because at wrong places healthy members
- * seem to have lost their quorum.
- */
 
 
 
@@ -16594,10 +14822,6 @@ var units = __webpack_require__(58111);
 
 
 
-/**
- * Returns a function that finds and observes the members, in any tool's layout, and fills in the inputs that
- * are not set. Each call begins where the last one found the members.
- */
 const newMemberFinder = (run, sessions) => {
     let asked = run.inputs.desired;
     let last;
@@ -16623,27 +14847,17 @@ const newMemberFinder = (run, sessions) => {
             return found;
         search = undefined;
         asked = (0,kept_inputs/* withSettledInputs */.no)(asked, last);
-        const { complete, recentReads } = firstPass;
         const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired);
-        const timeReads = (0,read_latency/* earlyReadTimer */.pU)(desired, sites, firstPass.observed);
-        return { desired, sites, observed: await complete(), recentReads, timeReads };
+        const readAhead = openReadAhead(desired, sites, firstPass);
+        return { desired, sites, observed: await firstPass.complete(), readAhead };
     };
 };
-/**
- * Each repetition of the observation's first pass may show one more thing: the service, its places, and the
- * name of a member without a unit.
- */
 const MAX_PASSES = 4;
 const withServiceName = (desired, serviceName) => ({
     ...desired,
     layout: { ...desired.layout, serviceName },
 });
 const guessFromUnits = async (asked, sessions) => (0,kept_inputs/* guessUnsetInputs */.qr)(asked, (await (0,units/* readUnits */.g9)(sessions, asked)).map((reply) => reply?.unit ?? ''));
-/**
- * Runs the first pass of an observation of the hosts in this action's layout, and fills in the unset inputs,
- * including the service name. Repeats the pass a few times while it shows other places. Returns the inputs
- * with the result of the last repetition. `last` has the inputs of the previous observation. Throws Failure.
- */
 const firstPassInOwnLayout = async (asked, last, sessions) => {
     let desired = last ?? (await guessFromUnits(asked, sessions));
     for (let passes = 1;; passes++) {
@@ -16659,10 +14873,6 @@ const firstPassInOwnLayout = async (asked, last, sessions) => {
         desired = next;
     }
 };
-/**
- * Returns the peer port or service name to search for if this action's members run under another service name
- * or at other places than a deploy asks for; otherwise undefined.
- */
 const formerPlaces = (desired, { hosts }) => {
     if (desired.operation !== 'deploy')
         return undefined;
@@ -16672,11 +14882,6 @@ const formerPlaces = (desired, { hosts }) => {
     const moves = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPlaces */.Zd)(service.unit?.text ?? '', desired.layout));
     return moves ? { serviceName: desired.layout.serviceName } : undefined;
 };
-/**
- * Completes an observation of members that must leave their layout: fills in the new layout, and reads what
- * each host has at the new places. If the default `ca-dir` is taken, chooses another, unless the input is set
- * or a member is already this action's.
- */
 const withNewLayoutFacts = async (asked, found) => {
     const { hosts } = found.observed;
     const { serviceName } = found.desired.layout;
@@ -16700,10 +14905,6 @@ const withNewLayoutFacts = async (asked, found) => {
         ? first
         : observe({ ...kept, layout: { ...kept.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
 };
-/**
- * Reads what an adopted member's host has at the places of the new layout, and adds that as `destination`. An
- * unconfirmed change there also sets the host's `unconfirmed`. Other hosts stay unchanged.
- */
 const withNewLayoutFactsOfHost = async (desired, host, session) => {
     if (host.adopted === undefined)
         return host;
@@ -16721,4 +14922,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'db7ac6d6b05cff4f34d5f28df37c944e85dde9b091eb6ac15645c0d203d22287') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');
