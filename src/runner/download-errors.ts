@@ -20,7 +20,8 @@ const OR_ARCHIVE = 'or download the release in an earlier step and set archive'
 const UNTRUSTED = /SELF_SIGNED|^UNABLE_TO_|^CERT_|^INVALID_(?:CA|PURPOSE)$|^PATH_LENGTH_EXCEEDED$/
 
 // Node.js reads this variable only when it starts.
-const TRUST_CA = "if a private CA issued it, set NODE_EXTRA_CA_CERTS to that CA's PEM file before etcd-deploy starts"
+const TRUST_CA =
+  "if a private CA issued it, set NODE_EXTRA_CA_CERTS to that CA's PEM file before etcd-deploy starts"
 
 /** Explains the error of a request. Returns undefined if a retry may help. */
 export const explainPermanentError = (error: unknown, { host, proxy }: Route): Explanation | undefined => {
