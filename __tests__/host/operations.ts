@@ -82,18 +82,22 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
   'preparing a snapshot': {
     where: snapshots,
-    go: (host) => prepareSnapshot(host.session, snapshots(host), 1),
+    go: (host) => prepareSnapshot(host.session, snapshots(host), 1, ''),
   },
   'keeping a snapshot': {
     where: snapshots,
     go: (host) =>
-      keepSnapshot(host.session, {
-        dir: snapshots(host),
-        saved: saved(host),
-        name: 'x.db',
-        deletes: [],
-        record: { release: '3.6.15', proven: false, sha256: '', size: 9 },
-      }),
+      keepSnapshot(
+        host.session,
+        {
+          dir: snapshots(host),
+          saved: saved(host),
+          name: 'x.db',
+          deletes: [],
+          record: { release: '3.6.15', proven: false, sha256: '', size: 9 },
+        },
+        '',
+      ),
   },
   'copying a snapshot': {
     where: snapshots,

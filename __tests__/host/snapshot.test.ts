@@ -24,6 +24,9 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
+/** power-loss-leftovers.test.ts covers the marker directory. */
+const NO_MARKERS = ''
+
 const digest = (bytes: Uint8Array): string => createHash('sha256').update(bytes).digest('hex')
 /** Builds a snapshot as etcd sends it: whole pages, followed by their digest. */
 const asSent = (text: string): Buffer => {
@@ -38,12 +41,12 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
   ({ argv }) => {
     const session = localSession(argv)
     const keep = async (dir: string, name: string, older: readonly string[] = [], bytes = asSent(name)) => {
-      const saved = await prepareSnapshot(session, dir, 1)
+      const saved = await prepareSnapshot(session, dir, 1, NO_MARKERS)
       writeFileSync(saved, bytes, { mode: 0o666 })
       const checked = await checkSnapshot(session, saved)
       const record = { ...checked, release: '3.6.15', proven: true }
       const deletes = older.map((old) => join(dir, old))
-      const kept = await keepSnapshot(session, { dir, saved, name, deletes, record })
+      const kept = await keepSnapshot(session, { dir, saved, name, deletes, record }, NO_MARKERS)
       return { ...checked, ...kept }
     }
 
@@ -106,7 +109,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     })
 
     it('records who took the snapshot, whether its member was compared, and the number to keep', async () => {
-      const saved = await prepareSnapshot(session, folder, 1)
+      const saved = await prepareSnapshot(session, folder, 1, NO_MARKERS)
       writeFileSync(saved, asSent('content'))
       const more = {
         compared: false,
@@ -114,25 +117,25 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
         keep: { count: 1000, time: '2026-01-01T00:00:00.000Z' },
       }
       const record = { ...(await checkSnapshot(session, saved)), release: '3.6.15', proven: false, ...more }
-      await keepSnapshot(session, { dir: folder, saved, name: 'a.db', deletes: [], record })
+      await keepSnapshot(session, { dir: folder, saved, name: 'a.db', deletes: [], record }, NO_MARKERS)
       expect(await listSnapshots(session, folder)).toMatchObject([more])
     })
 
     it('reports the free and required space if the disk is too full, and leaves no files', async () => {
-      await expect(prepareSnapshot(session, folder, 1e15)).rejects.toThrow(
+      await expect(prepareSnapshot(session, folder, 1e15, NO_MARKERS)).rejects.toThrow(
         /cannot take a snapshot: .* has \d+\.\d MiB free, the snapshot needs 953674316\.\d MiB; no member was touched; free some space there, or choose another snapshot-dir/,
       )
       expect(readdirSync(folder)).toEqual([])
     })
 
     it('deletes the files of a killed attempt and of a discarded snapshot', async () => {
-      const first = await prepareSnapshot(session, folder, 1)
+      const first = await prepareSnapshot(session, folder, 1, NO_MARKERS)
       writeFileSync(first, 'half')
-      const second = await prepareSnapshot(session, folder, 1)
+      const second = await prepareSnapshot(session, folder, 1, NO_MARKERS)
       expect(readdirSync(folder)).toHaveLength(1)
-      await discardSnapshot(session, second)
+      await discardSnapshot(session, second, NO_MARKERS)
       expect(readdirSync(folder)).toEqual([])
-      await discardSnapshot(session, join(folder, 'something/else'))
+      await discardSnapshot(session, join(folder, 'something/else'), NO_MARKERS)
     })
 
     it.each([
@@ -155,7 +158,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
     })
 
     it('accepts an intact snapshot, and rejects one that is altered or truncated at any position', async () => {
-      const saved = await prepareSnapshot(session, folder, 1)
+      const saved = await prepareSnapshot(session, folder, 1, NO_MARKERS)
       const pages = fc.uint8Array({ minLength: 1, maxLength: 2000 })
       const where = fc.nat({ max: 100_000 })
       await fc.assert(

@@ -21,9 +21,9 @@ it.skipIf(process.getuid?.() !== 0)(
       takenBy: 'deploy',
     }
     for (const name of ['etcd-c1-20260101T120000Z-rev5.db', 'etcd-c1-20260101T120001Z-rev9.db']) {
-      const saved = await prepareSnapshot(session, dir, 1)
+      const saved = await prepareSnapshot(session, dir, 1, '')
       writeFileSync(saved, '')
-      await keepSnapshot(session, { dir, saved, name, deletes: [], record })
+      await keepSnapshot(session, { dir, saved, name, deletes: [], record }, '')
     }
     const run = {
       inputs: { desired: { ...w.desired, snapshot: { ...w.desired.snapshot, dir } } },

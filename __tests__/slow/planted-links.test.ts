@@ -62,7 +62,7 @@ describe.skipIf(process.getuid?.() !== 0)('a directory that a non-root user coul
     symlinkSync(real, snapshots(host))
     chownSync(host.folder, SOMEBODY, SOMEBODY)
     const before = observe(real)
-    await discardSnapshot(host.session, saved(host))
+    await discardSnapshot(host.session, saved(host), '')
     expect(observe(real)).toBe(before)
   })
 

@@ -28,7 +28,7 @@ export const prepareSnapshot = async (
   session: HostSession,
   dir: string,
   need: number,
-  markerDir = '',
+  markerDir: string,
 ): Promise<string> => {
   const { stdout } = await runScript(session, {
     label: 'prepare a snapshot',
@@ -123,7 +123,7 @@ const recordLine = ({
 export const keepSnapshot = async (
   session: HostSession,
   { dir, saved, name, deletes, record }: SnapshotToKeep,
-  markerDir = '',
+  markerDir: string,
 ): Promise<{ readonly path: string; readonly deleted: readonly string[] }> => {
   const { stdout } = await runScript(session, {
     label: 'keep the snapshot',
@@ -150,7 +150,7 @@ export const keepSnapshot = async (
 export const discardSnapshot = async (
   session: HostSession,
   saved: string,
-  markerDir = '',
+  markerDir: string,
 ): Promise<boolean> => {
   const command = { script: sh['discard-snapshot'], args: [folderOf(saved), markerDir], timeoutMs: 15_000 }
   const removal = session.run({ label: 'remove an unfinished snapshot', ...command })
