@@ -236,12 +236,12 @@ const unsettled: Observed = {
 /** Simulates observations that are blocked until number `passesAt`, counted from 1. */
 const look = async (first: Observed, passesAt: number, later = first) => {
   let looks = 1
-  const seen = await retryWhileBlocked(
-    first,
+  const { observed: seen } = await retryWhileBlocked(
+    { observed: first },
     () => looks < passesAt,
     () => {
       looks++
-      return Promise.resolve(later)
+      return Promise.resolve({ observed: later })
     },
   )
   return { seen, looks }

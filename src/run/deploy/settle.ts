@@ -8,41 +8,39 @@ const MAX_OBSERVATIONS = 4
 const RETRY_MS = 2000
 
 export const observeUntilSettled = async (observe: () => Promise<Observation>): Promise<Observation> => {
-  let last = await observe()
-  const { ci, signal, startedAt: now } = last.run
-  await retryWhileBlocked(
-    last.observed,
-    (seen) => planRun(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked',
+  const first = await observe()
+  const { ci, signal, startedAt: now } = first.run
+  return retryWhileBlocked(
+    first,
+    ({ run, observed }) => planRun(run.inputs.desired, observed, { now }).plan.kind === 'blocked',
     async () => {
       ci.info(
         'the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again',
       )
       await pause(RETRY_MS, signal)
-      last = await observe()
-      return last.observed
+      return observe()
     },
   )
-  return last
 }
 
 /**
  * Repeats an observation a few times while it is blocked and an earlier run's change is unconfirmed. A member
  * that is restarting, or being rolled back, appears broken for a moment. Returns the last observation.
  */
-export const retryWhileBlocked = async (
-  seen: Observed,
-  isBlocked: (observed: Observed) => boolean,
-  again: () => Promise<Observed>,
-): Promise<Observed> => {
-  let observed = seen
+export const retryWhileBlocked = async <T extends Pick<Observation, 'observed'>>(
+  first: T,
+  isBlocked: (observation: T) => boolean,
+  again: () => Promise<T>,
+): Promise<T> => {
+  let last = first
   for (
     let attempts = 1;
-    attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed);
+    attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(last.observed) && isBlocked(last);
     attempts++
   ) {
-    observed = await again()
+    last = await again()
   }
-  return observed
+  return last
 }
 
 const anyHostHasUnconfirmedChange = ({ hosts }: Observed): boolean =>
