@@ -5,8 +5,10 @@ import { createServer as createHttpsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { openApi } from '../../src/forge/api.js'
 import { explainPermanentError } from '../../src/runner/download-errors.js'
 import { downloadFile } from '../../src/runner/download.js'
+import { runSigner } from '../../src/runner/shell.js'
 import { makeCa } from '../pki/openssl.js'
 import { type Handler, withFolder } from './mirror.fixture.js'
 
@@ -163,6 +165,29 @@ it.each([
   vi.stubEnv('NO_PROXY', list)
   await failure(target)
   expect(tunnels).toHaveLength(count)
+})
+
+const callApi = (url: string) => openApi({ url, token: 't' }).request('GET', 'f').catch(String)
+
+it.each([
+  ['a download', failure],
+  ['an API request', callApi],
+])("%s obeys the proxy variables, and a user's command still gets them as they were set", async (_, send) => {
+  const { port, target, tunnels } = await refusingProxy(403)
+  vi.stubEnv('http_proxy', `localhost:${port}`)
+  await send(target)
+  expect(tunnels).toHaveLength(1)
+  vi.stubEnv('NO_PROXY', '127.0.0.0/8')
+  await send(target)
+  expect(tunnels).toHaveLength(1)
+  const printed = await runSigner('echo "$http_proxy $NO_PROXY"', {
+    request: '',
+    holder: { member: 'etcd-1' },
+    days: 1,
+    timeoutMs: 30_000,
+    signal: new AbortController().signal,
+  })
+  expect(printed).toBe(`localhost:${port} 127.0.0.0/8\n`)
 })
 
 it('a SOCKS proxy that fails ends a download at once', async () => {

@@ -6,7 +6,7 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { text as readText } from 'node:stream/consumers'
 import { HttpClient } from '@actions/http-client'
 import { errorSentence, Failure } from '../failure.js'
-import { prepareProxy } from '../runner/proxy.js'
+import { withProxyVariables } from '../runner/proxy.js'
 import { jsonFields, visibleLine, withoutTail } from '../text.js'
 import { pause, rejectIfLate, untilAborted } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
@@ -100,7 +100,6 @@ const sendWithinServer = async (
   first: URL,
   body: object | undefined,
 ): Promise<Reply> => {
-  await prepareProxy(first)
   const client = new HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS })
   const headers = {
     accept: 'application/vnd.github+json',
@@ -108,7 +107,9 @@ const sendWithinServer = async (
     ...(body && { 'content-type': 'application/json' }),
   }
   const send = async (url: URL): Promise<Reply> => {
-    const response = await client.request(method, url.href, body ? JSON.stringify(body) : null, headers)
+    const response = await withProxyVariables(url, () =>
+      client.request(method, url.href, body ? JSON.stringify(body) : null, headers),
+    )
     const { statusCode: status = 0, headers: received } = response.message
     return { status, headers: received, text: await readText(response.message) }
   }

@@ -16,7 +16,7 @@ import {
   isTemporaryStatus,
   type Route,
 } from './download-errors.js'
-import { prepareProxy } from './proxy.js'
+import { proxyFor, withProxyVariables } from './proxy.js'
 
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308]
 const MAX_REDIRECTS = 5
@@ -37,7 +37,7 @@ const httpGet = async (
   const { host } = address
   for (let redirects = 0; ; redirects++) {
     route.host = address.host
-    route.proxy = await prepareProxy(address)
+    route.proxy = await proxyFor(address)
     route.login = authorization === undefined ? 'none' : address.host === host ? 'sent' : 'withheld'
     const headers = route.login === 'sent' ? { Authorization: authorization! } : {}
     // A client keeps the agent of its first request, which fails after a redirect from http to https.
@@ -72,7 +72,7 @@ const getOnce = async (
   signal: AbortSignal,
 ): Promise<IncomingMessage> => {
   signal.throwIfAborted()
-  const request = client.get(url, headers).then(({ message }) => {
+  const request = withProxyVariables(new URL(url), () => client.get(url, headers)).then(({ message }) => {
     if (signal.aborted) message.destroy()
     return message
   })

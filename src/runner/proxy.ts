@@ -8,26 +8,40 @@ export interface UsedProxy {
 }
 
 /**
- * Returns the proxy that http-client will use for a URL. That library ignores a proxy without a scheme and
- * address ranges in NO_PROXY, and takes no proxy as an option. So this first rewrites the variables, in a way
- * that keeps their meaning for other programs.
+ * Calls `start` with the proxy variables spelled as http-client needs them for a URL. That library ignores a
+ * proxy without a scheme and address ranges in NO_PROXY, and takes no proxy as an option. It reads the
+ * variables before a request returns its promise. They are restored at that point, so no other code sees the
+ * change, and users' commands inherit what the user has set.
  */
-export const prepareProxy = async (url: URL): Promise<UsedProxy | undefined> => {
+export const withProxyVariables = <T>(url: URL, start: () => T): T => {
   const { env } = process
-  const variable = variableInUse(`${url.protocol.slice(0, -1)}_proxy`)
-  if (variable === undefined) return undefined
-  if (!env[variable]!.includes('://')) env[variable] = `http://${env[variable]}`
-  const { getProxyUrl } = await import('@actions/http-client')
-  const href = getProxyUrl(url.href)
-  if (href === '') return undefined
-  const exceptions = variableInUse('no_proxy')
-  if (exceptions !== undefined && isInAnyRange(url.hostname, env[exceptions]!)) {
-    env[exceptions] += `,${url.hostname}`
-    return undefined
+  const [proxy, exceptions] = [proxyVariableFor(url), variableInUse('no_proxy')]
+  const original = Object.fromEntries(
+    [proxy, exceptions].flatMap((name) => (name ? [[name, env[name]]] : [])),
+  )
+  if (proxy && !env[proxy]!.includes('://')) env[proxy] = `http://${env[proxy]}`
+  if (exceptions && isInAnyRange(url.hostname, env[exceptions]!)) env[exceptions] += `,${url.hostname}`
+  try {
+    return start()
+  } finally {
+    Object.assign(env, original)
   }
-  const { host, protocol } = new URL(href)
-  return { name: `the proxy ${host} (${variable})`, isHttp: ['http:', 'https:'].includes(protocol) }
 }
+
+/** Returns the proxy that a request inside `withProxyVariables` uses. */
+export const proxyFor = async (url: URL): Promise<UsedProxy | undefined> => {
+  const { getProxyUrl } = await import('@actions/http-client')
+  const href = withProxyVariables(url, () => getProxyUrl(url.href))
+  if (href === '') return undefined
+  const { host, protocol } = new URL(href)
+  return {
+    name: `the proxy ${host} (${proxyVariableFor(url)})`,
+    isHttp: ['http:', 'https:'].includes(protocol),
+  }
+}
+
+const proxyVariableFor = ({ protocol }: URL): string | undefined =>
+  variableInUse(`${protocol.slice(0, -1)}_proxy`)
 
 const variableInUse = (name: string): string | undefined =>
   [name, name.toUpperCase()].find((spelling) => process.env[spelling])
