@@ -13,13 +13,17 @@ const contents = (path: string): string => {
   return execFileSync('sh', ['-c', sh, '_', path], { encoding: 'utf8' }).split('\n').sort().join('\n')
 }
 
+/** Lists everything on the host, so that any write, rename or change of permissions shows. */
+const inodesOf = ({ folder }: Host): string =>
+  execFileSync('find', [folder, '-printf', '%p %i %m %u %s %C@\n'], { encoding: 'utf8' })
+
 let host: Host | undefined
 afterEach(() => host?.remove())
 
 describe.skipIf(process.getuid?.() !== 0)(
   "data preservation: host operations leave a member's data unchanged",
   () => {
-    test.each(Object.entries(WORKS))('%s', async (name, { go }) => {
+    test.each(Object.entries(WORKS))('%s', async (name, { go, result }) => {
       host = await hostFor(['sh'], name)
       const { dataDir, walDir } = withWal(host)
       mkdirSync(join(dataDir, 'member', 'snap'), { recursive: true })
@@ -29,8 +33,10 @@ describe.skipIf(process.getuid?.() !== 0)(
       )
       for (const file of [...files, join(walDir, '0.wal')]) writeFileSync(file, file)
       const before = [dataDir, walDir].map(contents)
-      // Some operations fail without systemd or etcd, but their earlier steps are still checked.
-      await go(host).catch(() => undefined)
+      const hostBefore = inodesOf(host)
+      const returned = await go(host)
+      if (result === undefined) expect(inodesOf(host)).not.toBe(hostBefore)
+      else expect(returned).toBe(result)
       expect([dataDir, walDir].map(contents)).toEqual(before)
       expect(before.join('')).toContain('0000000000000000-0000000000000000.wal f ')
     })

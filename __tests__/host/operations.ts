@@ -1,4 +1,6 @@
-import { chmodSync, mkdirSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { chmodSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { Layout } from '../../src/cluster/desired.js'
 import { correctKeyAndEnableService, ensureDirectories, putFiles, putUnit } from '../../src/host/files.js'
@@ -8,7 +10,7 @@ import { armRevert, disarmRevert, revertNow } from '../../src/host/revert.js'
 import { clearStaged, stageNext, swapStaged } from '../../src/host/roll.js'
 import { tryKeyAndCertificate } from '../../src/host/check-key-pair.js'
 import { fetchFile, keepSnapshot, prepareSnapshot } from '../../src/host/snapshot.js'
-import { NEXT, oneMember } from './one-member.js'
+import { NEXT, oneMember, put } from './one-member.js'
 import { siteOf } from './site.js'
 
 export type Host = ReturnType<typeof oneMember>
@@ -21,6 +23,8 @@ export interface Work {
    */
   readonly where: (host: Host) => string
   readonly go: (host: Host) => Promise<unknown>
+  /** The result of an operation that leaves no trace on the host. */
+  readonly result?: string
 }
 
 const LAYOUT_DIRECTORIES = ['dataDir', 'walDir', 'binDir', 'caDir'] as const
@@ -32,6 +36,27 @@ export const snapshots = ({ layout }: Host): string => join(dirname(layout.dataD
 export const saved = (host: Host): string => join(snapshots(host), '.etcd-deploy-snapshot-1', 'snapshot.db')
 const file = (path: string) => ({ path, mode: '600', owner: 'root', group: 'root', content: 'new' })
 const release = ({ layout }: Host) => ({ binDir: layout.binDir, version: '3.5.30', sha256: 'b'.repeat(64) })
+const checksumOf = (path: string) => ({
+  sha256: createHash('sha256').update(readFileSync(path)).digest('hex'),
+  size: statSync(path).size,
+})
+
+/** Packs a release whose binaries only print their version, and returns the path of the archive. */
+const packRelease = ({ folder }: Host): string => {
+  mkdirSync(join(folder, 'release'))
+  for (const tool of ['etcd', 'etcdctl'])
+    put(join(folder, 'release', tool), '#!/bin/sh\necho etcd Version: 3.5.30\n')
+  execFileSync('tar', ['-czf', 'release.tar.gz', 'release'], { cwd: folder })
+  return join(folder, 'release.tar.gz')
+}
+
+/** The stand-in for etcd refuses every pair, so `refused` shows that the script has come as far as starting it. */
+const tryPair = async ({ session, layout }: Host, scratch: string, key = {}): Promise<string> => {
+  const pair = { etcd: '/bin/false', caPem: '', certificatePem: '', ...key }
+  const check = await tryKeyAndCertificate(siteOf(session, layout), pair, scratch)
+  if (check.kind === 'untried') throw new Error(check.why)
+  return check.kind
+}
 
 /** Every operation of the host scripts that changes a member's host, with the directory that it works in. */
 export const WORKS: Readonly<Record<string, Work>> = {
@@ -58,14 +83,11 @@ export const WORKS: Readonly<Record<string, Work>> = {
   },
   'uploading a release': {
     where: ({ layout }) => join(layout.binDir, '.etcd'),
-    go: (host) =>
-      uploadArchive(host.session, {
-        ...release(host),
-        archive: '/dev/null',
-        size: 0,
-        arch: 'amd64',
-        timeoutMs: 30_000,
-      }),
+    go: (host) => {
+      const archive = packRelease(host)
+      const upload = { ...release(host), archive, ...checksumOf(archive), arch: 'amd64', timeoutMs: 30_000 }
+      return uploadArchive(host.session, upload)
+    },
   },
   'switching releases': {
     where: ({ layout }) => layout.binDir,
@@ -103,31 +125,20 @@ export const WORKS: Readonly<Record<string, Work>> = {
     where: snapshots,
     go: (host) =>
       fetchFile(host.session, {
-        path: join(snapshots(host), 'ca.pem'),
+        path: saved(host),
         to: join(host.folder, 'copy'),
-        sha256: '',
-        size: 9,
+        ...checksumOf(saved(host)),
       }),
   },
   'verifying a certificate with the existing key': {
     where: ({ layout }) => layout.caDir,
-    go: async ({ session, layout, folder }) => {
-      const pair = { etcd: '/bin/false', caPem: '', certificatePem: '' }
-      const judged = await tryKeyAndCertificate(siteOf(session, layout), pair, join(folder, 'scratch'))
-      throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
-    },
+    go: (host) => tryPair(host, join(host.folder, 'scratch')),
+    result: 'refused',
   },
   'verifying a certificate and key': {
     where: ({ folder }) => join(folder, 'scratches'),
-    go: async ({ session, layout, folder }) => {
-      const pair = { etcd: '/bin/false', caPem: '', certificatePem: '', privateKeyPem: () => '' }
-      const judged = await tryKeyAndCertificate(
-        siteOf(session, layout),
-        pair,
-        join(folder, 'scratches', 'next'),
-      )
-      throw new Error(judged.kind === 'untried' ? judged.why : judged.kind)
-    },
+    go: (host) => tryPair(host, join(host.folder, 'scratches', 'next'), { privateKeyPem: () => '' }),
+    result: 'refused',
   },
   'taking the lock of a service': {
     where: ({ folder }) => join(folder, 'run'),
@@ -192,6 +203,7 @@ export const hostFor = async (shell: readonly string[], work: string): Promise<H
   for (const path of [snapshots(host), withWal(host).walDir, host.layout.dataDir]) mkdirSync(path)
   for (const name of ['run', 'scratches']) mkdirSync(join(host.folder, name))
   mkdirSync(dirname(saved(host)))
+  put(saved(host), 'snapshot')
   if (work.startsWith('clearing')) await host.stage()
   if (/^(?:staging|arming|swapping|taking back|confirming)/.test(work)) await host.change()
   return host
