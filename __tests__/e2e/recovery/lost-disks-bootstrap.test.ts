@@ -32,6 +32,9 @@ describe('a runner that is killed at the end of a bootstrap', () => {
   const STATE =
     'grep -c ^AssertPathExists= /etc/systemd/system/etcd.service; ls /var/lib/etcd-deploy/etcd | grep -c bootstrap; true'
   const [BEGUN, GUARDED, DONE] = ['0\n1', '1\n1', '1\n0']
+  const RECORD = '/var/lib/etcd-deploy/.etcd.loaded'
+  /** Checks that the record belongs to the running etcd, and verifies its checksums. */
+  const CHECK_RECORD = `head -n 1 ${RECORD} | grep -qx "$(systemctl show -P InvocationID etcd)" && tail -n +2 ${RECORD} | sha256sum -c`
 
   /** Gives up after a minute. The caller's assertion then shows the state. */
   const othersAre = async (wanted: string): Promise<void> => {
@@ -99,8 +102,13 @@ describe('a runner that is killed at the end of a bootstrap', () => {
     await killAt(command, others)
     expect(await onAll(STATE)).toEqual(left)
     const processes = await onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')
+    const unfinished = HOSTS.filter((_, index) => left[index] !== DONE)
+    await onEach(unfinished, `test ! -e ${RECORD}`)
     passed(await run(inputs, cache.options))
     expect(await onAll(STATE)).toEqual([DONE, DONE, DONE])
+    expect(await onEach(unfinished, CHECK_RECORD)).toEqual(
+      unfinished.map(() => '/etc/kubernetes/ssl/ca.pem: OK\n/etc/systemd/system/etcd.service: OK'),
+    )
     expect(await onAll('grep ^Assert /etc/systemd/system/etcd.service')).toEqual([GUARD, GUARD, GUARD])
     expect(await onAll('systemctl show -p MainPID,ExecMainStartTimestampMonotonic etcd')).toEqual(processes)
     const again = await run(inputs, cache.options)
