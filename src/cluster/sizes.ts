@@ -1,4 +1,4 @@
-import { settingFlags } from './flag-advice.js'
+import { settingFlags } from './member-sentence.js'
 
 const MIN_MS = 60_000
 

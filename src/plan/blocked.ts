@@ -1,4 +1,4 @@
-import { ofMember } from '../cluster/member-sentence.js'
+import { keepingFlags, ofMember } from '../cluster/member-sentence.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
@@ -106,7 +106,7 @@ const differenceAsProblem = (difference: Difference): readonly [string, Problem]
 ]
 
 export const describeFinding = ({ about, problem, next }: Finding): string =>
-  ofMember(subjectName(about), `${problem} (${next})`)
+  ofMember(subjectName(about), keepingFlags`${problem} (${next})`)
 
 export const findingsAsProblems = (findings: readonly Finding[]): ReadonlyMap<string, Problem> =>
   new Map(

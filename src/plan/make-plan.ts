@@ -3,6 +3,7 @@
  * and plan again until nothing is left. A forecast never blocks a repair.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
+import { keepingFlags } from '../cluster/member-sentence.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
 import { SNAPSHOT_COUNT } from '../etcd/releases/upgrade-flags.js'
@@ -179,7 +180,9 @@ const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan
   openEnd: `the next step will probably be refused (${summary})`,
   warnings: [
     ...(plan.warnings ?? []),
-    ...findings.map((finding) => `the run will probably stop after the repair: ${describeFinding(finding)}`),
+    ...findings.map(
+      (finding) => keepingFlags`the run will probably stop after the repair: ${describeFinding(finding)}`,
+    ),
   ],
 })
 

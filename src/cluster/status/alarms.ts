@@ -1,6 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { type NextStep, runOf } from '../../failure.js'
-import { settingFlags } from '../flag-advice.js'
+import { settingFlags } from '../member-sentence.js'
 import type { AlarmEntry } from './answers.js'
 import { DIVERGED_STEP } from './divergence.js'
 
@@ -18,14 +18,13 @@ interface AlarmTexts extends NextStep {
 const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
   NOSPACE: {
     meaning: 'its database has reached the quota and the cluster accepts no writes',
-    next:
+    next: settingFlags(
+      ['quota-backend-bytes'],
       'run the defrag operation with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted (the diagnose operation shows which), ' +
-      'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
-      'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
-      settingFlags(
-        ['quota-backend-bytes'],
+        'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
+        'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
         'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
-      ),
+    ),
     nextRun: runOf('defrag', { 'recover-space': 'true' }),
   },
   CORRUPT: {

@@ -8,7 +8,7 @@
  */
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
+import { settingFlags } from '../../cluster/member-sentence.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew, translateBack } from '../releases/downgrade-flags.js'

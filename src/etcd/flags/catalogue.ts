@@ -1,5 +1,5 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
+import { settingFlags } from '../../cluster/member-sentence.js'
 import type table from './flag-table.json'
 
 /*

@@ -1,6 +1,6 @@
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
+import { settingFlags } from '../../cluster/member-sentence.js'
 import type { UpgradeFacts, V2Fact } from '../../cluster/observed.js'
 import {
   compareMinors,

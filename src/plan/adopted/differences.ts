@@ -3,7 +3,7 @@
  * drop-in brings the release and the settings.
  */
 import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { keepingFlags, ofMember } from '../../cluster/member-sentence.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
@@ -197,7 +197,7 @@ export const adoptedChange = (
     override: { flags: asked.flags, config: dropIn?.files?.config },
     rewritten: parts.has('unit'),
     warnings: [
-      ...pending.map(({ problem, next }) => `${problem}; ${next}`),
+      ...pending.map(({ problem, next }) => keepingFlags`${problem}; ${next}`),
       ...remarks.warnings,
       ...renewal.warnings,
       ...when(

@@ -3,8 +3,7 @@
  * would therefore drop all others, unless it lists them.
  */
 import type { Desired } from '../../cluster/desired.js'
-import { flagsAdvisedIn } from '../../cluster/flag-advice.js'
-import { withClause } from '../../cluster/member-sentence.js'
+import { partsOf, withClause } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
@@ -19,7 +18,7 @@ export const withRecordedArgs = (plan: Plan, asked: Desired, { hosts }: Observed
     .filter(isAdopted)
     .flatMap((host) => readDropIn(startOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
   const complete = (advice: string): string => {
-    const advised = flagsAdvisedIn(advice)
+    const advised = partsOf(advice).flags
     const others = recorded
       .filter(({ name }) => advised?.includes(name) === false)
       .map(({ name, value }) => `--${name}=${redactValue(`--${name}`, value)}`)

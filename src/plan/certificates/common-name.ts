@@ -5,7 +5,7 @@
  * observation shows which step is next.
  */
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
+import { keepingFlags, settingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -256,6 +256,6 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
     kind: 'client-named-like-members',
     about: aboutInput('client-certificates'),
     problem: `${name} ${PASSES_FOR_MEMBER}`,
-    next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+    next: keepingFlags`give the client another name; or ${toAllow(desired, '', OPENS).next}`,
   }))
 }

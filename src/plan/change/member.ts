@@ -1,7 +1,6 @@
 import { shell } from '../../advised-command.js'
 import { desiredFor } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { keepingFlags, ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -128,7 +127,7 @@ const changeInOurLayout = (
     warnings: [
       ...(restarts ? [] : inherited).map(
         ({ problem, next }) =>
-          `${member.name} would not come back from its next restart: ${problem}; ${next}`,
+          keepingFlags`${member.name} would not come back from its next restart: ${problem}; ${next}`,
       ),
       ...openUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
     ],

@@ -1,8 +1,7 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { EnvironmentFact } from '../../cluster/facts/service.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -335,14 +334,13 @@ export const environmentRemarks = (desired: Desired, observed: Observed): Enviro
   const { version } = desired.release
   return {
     warnings: [
-      ...differing.map(
-        (name) =>
-          `the members do not run with the same ${name}: ${members
-            .map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
-            .join(
-              ', ',
-            )}; ${settingFlags([], 'set it for all members in etcd-args')}, and remove the variable`,
-      ),
+      ...differing.map((name) => {
+        const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
+        return settingFlags(
+          [],
+          `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
+        )
+      }),
       ...members.flatMap(({ member, next }) =>
         tlsPolicyWarnings(desired, next).map((warning) => ofMember(member, warning)),
       ),

@@ -1,5 +1,5 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { keepingFlags, ofMember } from '../../cluster/member-sentence.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
 import {
@@ -235,7 +235,7 @@ const stillFullWarnings = (
     : ''
   return when(
     left.length > 0,
-    `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+    keepingFlags`${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
   )
 }
 

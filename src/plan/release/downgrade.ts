@@ -6,8 +6,7 @@
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'

@@ -1,4 +1,5 @@
 import type { Desired } from '../../cluster/desired.js'
+import { keepingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import {
@@ -119,7 +120,7 @@ export const describeSnapshotObstacle = (
   { reason }: OwedSnapshots,
   { about, problem, next }: Finding,
 ): string =>
-  `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
+  keepingFlags`${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
 
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
   raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined

@@ -2,7 +2,7 @@
 import { commonNameOf } from '../../cluster/auth/access.js'
 import { ROOT, type UsersSeen, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
+import { settingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isOnValue } from '../../etcd/flags/catalogue.js'

@@ -3,8 +3,7 @@
  * nobody has written down anywhere: a copied workflow, or a cluster's list that replaces that of `defaults`.
  */
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'

@@ -3,7 +3,7 @@
  * users and roles: without them, such a certificate may do everything at the client port too.
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
+import { settingFlags } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import {

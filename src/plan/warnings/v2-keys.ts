@@ -3,8 +3,8 @@
  * may disable their API. The last two need `allow-v2-loss` while clients can use such keys.
  */
 import type { Desired } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/flag-advice.js'
 import type { V2Keys } from '../../cluster/keys/v2-keys.js'
+import { keepingFlags, settingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
@@ -56,7 +56,7 @@ export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
         [ENABLE_V2],
         `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`,
       )
-  return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`]
+  return [keepingFlags`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`]
 }
 
 export const v2RestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
@@ -134,7 +134,7 @@ export const withV2KeyChecks = (step: PlanFor, observed: Observed): PlanFor => {
   if (step.plan.kind === 'blocked' || observed.v2Keys === undefined) return step
   const { stages, warnings = [] } = step.plan
   const lacking = membersIn(stages, 'snapshot').flatMap((member) =>
-    v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`),
+    v2KeysNotInSnapshot(observed).map((clause) => keepingFlags`snapshot of ${member}: ${clause}`),
   )
   const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] }
   return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) }

@@ -1,6 +1,7 @@
 /** Warnings about the settings of one member, which plans and health checks both give. */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
+import { keepingFlags } from '../../cluster/member-sentence.js'
 import { weaknessOf } from '../../etcd/flags/catalogue.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
 import { type Listener, servesClientsWithTls, socketsOf, usesAutoTls } from '../../etcd/settings/in-force.js'
@@ -50,7 +51,7 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
     ),
     ...settings.flatMap(({ name, value }) => {
       const clause = weaknessOf({ name, value })
-      return clause === undefined ? [] : `--${name}=${redactValue(`--${name}`, value)} ${clause}`
+      return clause === undefined ? [] : keepingFlags`--${name}=${redactValue(`--${name}`, value)} ${clause}`
     }),
   ]
 }
