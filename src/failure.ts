@@ -49,16 +49,22 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
    */
   readonly isDiagnosed?: boolean
   /** The independent reasons that `why` joins with semicolons. The log gives each its own line. */
-  readonly causes?: readonly string[] | undefined
+  readonly causes?: readonly Cause[] | undefined
   /** The facts behind the texts in `each`, by text. The log lays them out and merges them. */
   readonly problems?: ReadonlyMap<string, Problem> | undefined
-  /** The hosts that `where` or the beginnings of `causes` name. The log merges problems that they share. */
+  /** The hosts that `where` or the subjects of `causes` name. The log merges problems that they share. */
   readonly hosts?: readonly NamedHost[] | undefined
   /** The parts of a `what` that also contains the state and a list, as released reports have it. */
   readonly whatInParts?:
     | { readonly what: string; readonly state: string; readonly items: readonly string[] }
     | undefined
   readonly cause?: unknown
+}
+
+export interface Cause {
+  readonly text: string
+  /** The host with which `text` begins, if any. The log merges causes that differ only in it. */
+  readonly subject?: string | undefined
 }
 
 export interface NamedHost {

@@ -54,6 +54,7 @@ describe("a health check with each member's raft membership", () => {
     expect(verdict.problems).toEqual([
       {
         kind: 'raft',
+        subject: nameOf(1),
         text: expect.stringMatching(/^etcd-10\.0\.0\.2 uses an outdated member list: it leaves out /),
       },
     ])

@@ -113,9 +113,12 @@ describe('a printed error', () => {
   })
 
   it('merges identical health problems of members, and keeps a cause that was added later', () => {
-    const causes = ['n1 is unhealthy: timeout', 'n2 is unhealthy: timeout', 'there is no leader']
+    const causes = [
+      ...['n1', 'n2'].map((subject) => ({ text: `${subject} is unhealthy: timeout`, subject })),
+      { text: 'there is no leader' },
+    ]
     const hosts = ['n1', 'n2'].map((name) => ({ where: name, name, address: '' }))
-    const why = `${causes.join('; ')}; n1 was stopped`
+    const why = `${causes.map(({ text }) => text).join('; ')}; n1 was stopped`
     expect(shown(new Failure({ what: 'not healthy', causes, why, hosts }))).toMatchInlineSnapshot(`
       "Error: not healthy.
         Cause: n1, n2: each is unhealthy: timeout.
@@ -126,7 +129,9 @@ describe('a printed error', () => {
 
   it('does not take the first word of a line for a host', () => {
     const lines = ['read: timed out', 'write: timed out']
-    expect(shown(new Failure({ what: 'no answer', why: lines.join('; '), causes: lines, each: lines })))
+    const causes = lines.map((text) => ({ text }))
+    const hosts = ['read', 'write'].map((name) => ({ where: name, name, address: '' }))
+    expect(shown(new Failure({ what: 'no answer', why: lines.join('; '), causes, hosts, each: lines })))
       .toMatchInlineSnapshot(`
       "Error: no answer.
         Cause: read: timed out.

@@ -40,6 +40,7 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
     problems: errors.map((error) => ({
       kind: error.kind,
       text: causeWithEvidence(error),
+      ...(error.subject !== undefined && { subject: error.subject }),
       ...(error.symptom && { symptom: error.symptom }),
     })),
     findings,

@@ -22,6 +22,8 @@ export interface Symptoms {
 
 export interface HealthFinding extends ReportedFinding, Omit<HealthStep, 'next'> {
   readonly kind: HealthKind
+  /** The member with which `cause` begins, as `memberCause` sets it. */
+  readonly subject?: string | undefined
   readonly symptom?: Symptom
   /** The name of the alarm, if `kind` is `alarm`. */
   readonly alarm?: string
@@ -30,8 +32,16 @@ export interface HealthFinding extends ReportedFinding, Omit<HealthStep, 'next'>
   readonly rootCause?: { readonly kind: HealthKind }
 }
 
+export type FindingCause = Pick<HealthFinding, 'cause' | 'subject'>
+
+/** Builds a cause that begins with a member, so that a failure can merge it with those of other members. */
+export const memberCause = (subject: string, predicate: string): FindingCause => ({
+  cause: `${subject} ${predicate}`,
+  subject,
+})
+
 export const withoutUnreportedFields = (finding: HealthFinding): HealthFinding => {
-  const { nextRun, fixFirst, nextInDiagnosis, symptom, alarm, explains, ...reported } = finding
+  const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, explains, ...reported } = finding
   return reported
 }
 

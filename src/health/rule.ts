@@ -3,7 +3,7 @@
  * into a gap, so a rule cannot pass on a signal that was not read.
  */
 import { groupBy } from '../cluster/group-by.js'
-import type { HealthFinding, HealthStep } from './finding.js'
+import type { FindingCause, HealthFinding, HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
 import { expectedGap, type Gap, type Signal } from './signal.js'
 import type { HealthSignals, MemberSignals } from './signals.js'
@@ -122,10 +122,16 @@ export const memberGaps = (
 
 export const clusterErrors = (
   kind: HealthKind,
-  causes: readonly string[],
+  causes: readonly (string | FindingCause)[],
   step: HealthStep,
 ): readonly HealthFinding[] =>
-  causes.map((cause) => ({ kind, severity: 'error', members: [], cause, ...step }))
+  causes.map((cause) => ({
+    kind,
+    severity: 'error',
+    members: [],
+    ...(typeof cause === 'string' ? { cause } : cause),
+    ...step,
+  }))
 
 export const NOT_AT_METRICS_PORT = expectedGap('this needs root or endpoints')
 

@@ -2,6 +2,7 @@ import { groupBy } from '../cluster/group-by.js'
 import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/status/answers.js'
 import type { Divergence } from '../cluster/status/divergence.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
+import type { Cause } from '../failure.js'
 import { type HealthFinding, type ReportedFinding, type Symptom, withoutUnreportedFields } from './finding.js'
 import type { HealthKind } from './kind.js'
 
@@ -45,7 +46,7 @@ export interface EndpointHealth {
 }
 
 /** A finding with the severity `error`, as the failure and the report list it. */
-export interface HealthProblem {
+export interface HealthProblem extends Cause {
   readonly kind: HealthKind
   /** One sentence without full stop. */
   readonly text: string

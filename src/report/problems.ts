@@ -1,7 +1,15 @@
 /** Takes an error apart into its problems, and merges those that several hosts share. */
 import { editProse } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
-import { errorChain, Failure, failureFacts, type NamedHost, type Problem, withoutStop } from '../failure.js'
+import {
+  type Cause,
+  errorChain,
+  Failure,
+  failureFacts,
+  type NamedHost,
+  type Problem,
+  withoutStop,
+} from '../failure.js'
 import { redactAll } from './redact.js'
 
 export interface ErrorParts extends Problem {
@@ -39,9 +47,10 @@ const shownFacts = (error: unknown) => ({
 })
 
 /** Callers may have extended or replaced `why` since `causes` was set. */
-const splitCauses = (why: string, causes: readonly string[] = []): readonly string[] => {
-  const known = `${causes.join('; ')}; `
-  return (`${why}; `.startsWith(known) ? [...causes, why.slice(known.length)] : [why]).filter(Boolean)
+const splitCauses = (why: string, causes: readonly Cause[] = []): readonly Cause[] => {
+  const known = `${causes.map(({ text }) => text).join('; ')}; `
+  const all = `${why}; `.startsWith(known) ? [...causes, { text: why.slice(known.length) }] : [{ text: why }]
+  return all.filter(({ text }) => text !== '')
 }
 
 /** Finds the facts behind the texts in `each`, which are findings or the messages of other failures. */
@@ -82,14 +91,12 @@ const withHostPlaceholders = (problem: Problem, hosts: readonly NamedHost[]): Pr
 }
 
 /** Merges "etcd-1 is down" and "etcd-2 is down" into "etcd-1, etcd-2: each is down". */
-const mergeCauses = (causes: readonly string[], hosts: readonly NamedHost[]): readonly string[] => {
-  const asProblem = (text: string): Problem => {
-    const host = hosts.find(({ where }) => text.startsWith(`${where} `) || text.startsWith(`${where}: `))
-    if (host === undefined) return { what: text }
-    const rest = text.slice(host.where.length)
-    return { where: host.where, what: rest.startsWith(':') ? rest.slice(2) : `each${rest}` }
+const mergeCauses = (causes: readonly Cause[], hosts: readonly NamedHost[]): readonly string[] => {
+  const asProblem = ({ text, subject }: Cause): Problem => {
+    const host = hosts.find(({ where }) => where === subject)
+    return host ? { where: host.where, what: `each${text.slice(host.where.length)}` } : { what: text }
   }
-  const original = new Map(causes.map((text) => [asProblem(text), text]))
+  const original = new Map(causes.map((cause) => [asProblem(cause), cause.text]))
   return mergeProblems([...original.keys()], hosts).map(
     (one) => original.get(one) ?? `${one.where}: ${one.what}`,
   )

@@ -1,7 +1,7 @@
 import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { CUT_OFF_ADVICE, diagnoseSlowness } from '../advice.js'
-import type { HealthFinding } from '../finding.js'
+import { type HealthFinding, memberCause } from '../finding.js'
 import { clusterErrors, clusterRule, gapIfSilent, NOT_AT_METRICS_PORT, type RuleInput } from '../rule.js'
 import { knownSignal } from '../signal.js'
 import { withoutStatus } from '../state.js'
@@ -48,7 +48,7 @@ export const ONE_LEADER = clusterRule({
             kind: 'leader',
             severity: 'error',
             members: [members[index]!.name],
-            cause: `${describeEndpoint(from)} sees no leader`,
+            ...memberCause(describeEndpoint(from), 'sees no leader'),
             symptom: 'no-leader',
             next: state.endpoints.some(({ isLeader }) => isLeader)
               ? CUT_OFF_ADVICE

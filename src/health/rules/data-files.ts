@@ -1,6 +1,7 @@
 import { shell } from '../../advised-command.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type NextStep, runOf } from '../../failure.js'
+import { memberCause } from '../finding.js'
 import { hostSignal, type LostFile } from '../host-signals.js'
 import { OUTAGE } from '../ranking.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
@@ -23,7 +24,7 @@ export const DATA_FILES_IN_PLACE = memberRule({
         return {
           severity: 'error',
           members: [member.name],
-          cause: `${member.name} is still running, but would not find its ${what} after a restart`,
+          ...memberCause(member.name, `is still running, but would not find its ${what} after a restart`),
           evidence: examples.map(describeLostFile).join(', '),
           ...lostFilesAdvice(member, input),
           explains: OUTAGE,

@@ -1,3 +1,4 @@
+import { memberCause } from '../finding.js'
 import { OUTAGE } from '../ranking.js'
 import { memberRule } from '../rule.js'
 import { describeEndpoint } from '../verdict.js'
@@ -14,7 +15,10 @@ export const NOT_DEFRAGMENTING = memberRule({
       .map(({ name, health }) => ({
         severity: 'error',
         members: [name],
-        cause: `${describeEndpoint(health)} is being defragmented, and serves no requests until that ends`,
+        ...memberCause(
+          describeEndpoint(health),
+          'is being defragmented, and serves no requests until that ends',
+        ),
         next: 'wait for the defragmentation, and do not restart the member; if planned ones take this long, raise health-timeout',
         explains: OUTAGE,
       })),

@@ -1,4 +1,5 @@
 import { diagnoseSlowness } from '../advice.js'
+import { memberCause } from '../finding.js'
 import { latencyOverhead } from '../latency.js'
 import { memberRule } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
@@ -25,7 +26,10 @@ export const WITHIN_MAX_LATENCY = memberRule({
       .map(({ name, health }) => ({
         severity: 'error',
         members: [name],
-        cause: `${describeEndpoint(health)} took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`,
+        ...memberCause(
+          describeEndpoint(health),
+          `took ${describeLatency(health)}, longer than the limit of ${maxLatencyMs}ms`,
+        ),
         ...diagnoseSlowness(),
       })),
 })

@@ -3,7 +3,7 @@ import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/s
 import { OLD_MEMBERS_STEP } from '../../cluster/status/raft-members.js'
 import { compareMinors, parseVersion } from '../../cluster/version.js'
 import { runOf } from '../../failure.js'
-import type { HealthFinding } from '../finding.js'
+import { type FindingCause, type HealthFinding, memberCause } from '../finding.js'
 import type { MetricsAnswers } from '../metrics-port.js'
 import {
   clusterErrors,
@@ -75,7 +75,7 @@ export const RAFT_MEMBERS = clusterRule({
   },
   evaluate: (atOdds) =>
     atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
-      const finding = { kind: 'raft', members: [member], cause: `${member} ${says}` } as const
+      const finding = { kind: 'raft', members: [member], ...memberCause(member, says) } as const
       if (works === 'no') return { ...finding, severity: 'error', ...OLD_MEMBERS_STEP }
       const next = 'to prevent that, run deploy before you restart it'
       return works === 'until-restart'
@@ -95,7 +95,10 @@ type ExpectedMembers = NonNullable<Expectations['members']>
  * voters. With `expected`, names and peer URLs must match it exactly, and each must answer at its own
  * endpoint.
  */
-const membershipProblems = (answers: ClusterAnswers, expected: ExpectedMembers | undefined): string[] => {
+const membershipProblems = (
+  answers: ClusterAnswers,
+  expected: ExpectedMembers | undefined,
+): (string | FindingCause)[] => {
   if (!answers.members.ok) return []
   const listed = answers.members.value.members
   return [
@@ -166,7 +169,7 @@ const misplacedProblems = (
   answers: ClusterAnswers,
   listed: readonly MemberListed[],
   expected: ExpectedMembers,
-): string[] =>
+): FindingCause[] =>
   endpointStatuses(answers).flatMap(({ from, status }) => {
     const wanted = expected.find(({ name }) => name === from.name)
     const right = wanted && findExpected(listed, wanted)
@@ -175,7 +178,7 @@ const misplacedProblems = (
     const who = actual
       ? describeListedMember(actual)
       : `member ${status.memberId}, which is not in the member list`
-    return [`${describeEndpoint(from)} is answered by ${who}`]
+    return [memberCause(describeEndpoint(from), `is answered by ${who}`)]
   })
 
 /** A member has no name in the list until its first start. */

@@ -7,8 +7,9 @@ import {
   NO_ALARM_LIST,
   stepOnAuthenticationError,
 } from '../../cluster/status/answers.js'
+import type { Cause } from '../../failure.js'
 import { adviceOnDownMembers, adviceOnTls, SLOW_LOGIN, diagnoseSlowness, SLOW_LOGIN_STEP } from '../advice.js'
-import type { HealthFinding, HealthStep } from '../finding.js'
+import { type HealthFinding, type HealthStep, memberCause } from '../finding.js'
 import type { HealthKind } from '../kind.js'
 import { areUnaskedDown, isUnasked, type MetricsAnswers, NO_FORWARDING, NO_SESSION } from '../metrics-port.js'
 import { clusterErrors, clusterRule, type RuleInput } from '../rule.js'
@@ -80,6 +81,11 @@ const adviceOnFailedQuery = (problem: HealthProblem, from: RuleInput['from']): H
     : diagnoseSlowness((clause) => `check the load on the hosts, and run again; ${clause}`)
 }
 
+const textAbout = (endpoint: Pick<EndpointHealth, 'name' | 'endpoint'>, predicate: string): Cause => {
+  const { cause: text, subject } = memberCause(describeEndpoint(endpoint), predicate)
+  return { text, subject }
+}
+
 const selfCheckProblems = (
   health: EndpointHealth,
   { report }: MetricsAnswers,
@@ -91,7 +97,7 @@ const selfCheckProblems = (
   return [
     {
       kind: mayBeUp ? 'status' : 'down',
-      text: `${describeEndpoint(health)} ${state}: ${health.error}`,
+      ...textAbout(health, `${state}: ${health.error}`),
       ...(health.error === NO_SESSION && { symptom: 'host-unreachable' }),
       ...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
     },
@@ -118,12 +124,16 @@ const answerProblems = (
 ): readonly HealthProblem[] => {
   const { health } = answers
   const status = answers.identity ?? answers.status
-  const name = describeEndpoint(answers)
   const ownError = healthError(health, [])
   if (isLoginSlow(answers))
-    return [{ kind: 'down', text: `${name} ${SLOW_LOGIN}: ${ownError}`, symptom: 'slow-login' }]
+    return [{ kind: 'down', ...textAbout(answers, `${SLOW_LOGIN}: ${ownError}`), symptom: 'slow-login' }]
   if (ownError === NO_ALARM_LIST)
-    return [{ kind: 'latency', text: `${name} serves reads, but a write through it timed out: ${ownError}` }]
+    return [
+      {
+        kind: 'latency',
+        ...textAbout(answers, `serves reads, but a write through it timed out: ${ownError}`),
+      },
+    ]
   if (ownError !== '') {
     const cause = health.ok && health.value.cause !== '' ? ` (${health.value.cause})` : ''
     const message = `${ownError}${cause}`
@@ -132,18 +142,21 @@ const answerProblems = (
       : [
           {
             kind: problemKindOfError(message, 'down'),
-            text: `${name} ${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
+            ...textAbout(
+              answers,
+              `${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
+            ),
             ...(health.ok && health.value.isHostUnreachable && { symptom: 'host-unreachable' }),
           },
         ]
   }
   if (status.ok) return []
   const isSlow = isStatusLoginSlow(status.reason)
-  const subject = isSlow ? `${name} ${SLOW_LOGIN}, so it` : name
+  const reason = isSlow ? `${SLOW_LOGIN}, so it ` : ''
   return [
     {
       kind: problemKindOfError(status.reason, 'status'),
-      text: `${subject} did not return its status: ${status.reason}`,
+      ...textAbout(answers, `${reason}did not return its status: ${status.reason}`),
       ...(isSlow && { symptom: 'slow-login' }),
     },
   ]

@@ -170,10 +170,11 @@ export const abortedRunFailure = (
 
 /** Joins the reason for an abort with the work that it interrupted, so that there is one next step. */
 const asOneProblem = (abort: FailureFacts & { readonly why: string }, work: FailureFacts): FailureFacts => {
-  const causes = [abort.why, failureHead({ ...work, state: undefined })]
+  const whys = [abort.why, failureHead({ ...work, state: undefined })]
+  const causes = whys.map((text) => ({ text }))
   const { state = abort.state, kinds, advice, fixFirst } = work
   const next = [fixFirst, abort.next].filter(Boolean).join('; ')
-  return { ...abort, why: causes.join('; '), causes, state, next, fixFirst: undefined, kinds, advice }
+  return { ...abort, why: whys.join('; '), causes, state, next, fixFirst: undefined, kinds, advice }
 }
 
 /** Checks whether a signal cancelled the run, as opposed to the run aborting itself. */

@@ -29,8 +29,10 @@ export const unhealthyFailure = (
   const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
   const causes = [
     // A warning is not among the problems, but can be their cause.
-    ...verdict.findings.filter((one) => one.isRootCause && !isError(one)).map(causeWithEvidence),
-    ...problemTexts(distinctProblems(problems)),
+    ...verdict.findings
+      .filter((one) => one.isRootCause && !isError(one))
+      .map((one) => ({ text: causeWithEvidence(one), subject: one.subject })),
+    ...distinctProblems(problems),
   ]
   const failure = new Failure({
     // Waiting heals neither different data nor an outdated membership.
@@ -38,7 +40,7 @@ export const unhealthyFailure = (
       divergence === undefined && !isOld && hasWaited
         ? `${what} after ${formatDuration(desired.health.timeoutMs)} (health-timeout)`
         : what,
-    why: causes.join('; '),
+    why: causes.map(({ text }) => text).join('; '),
     causes,
     hosts: namedHosts(verdict),
     state:
@@ -55,10 +57,10 @@ export const unhealthyFailure = (
   const [found, expected] = [verdict.clusterId, desired.health.expectClusterId]
   if (found && expected && found !== expected) {
     // Advice on repairs would be about a cluster that the user did not mean.
-    const others = problemTexts(distinctProblems(problems.filter(({ kind }) => kind !== 'cluster')))
+    const others = distinctProblems(problems.filter(({ kind }) => kind !== 'cluster'))
     return failure.withFacts({
       what: `wrong cluster: found ${found}, expected ${expected}`,
-      why: others.join('; ') || undefined,
+      why: problemTexts(others).join('; ') || undefined,
       causes: others,
       state: undefined,
       next: `check ${desired.endpoints.length > 0 ? 'endpoints' : 'hosts'}, or correct expect-cluster-id`,
@@ -69,7 +71,7 @@ export const unhealthyFailure = (
     : failure
 }
 
-/** Rules name a member with or without its endpoint. The longer form comes first. */
+/** Rules name a member with or without its endpoint. */
 const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
   endpoints.flatMap(({ name, endpoint }) => {
     const address = URL.canParse(endpoint) ? new URL(endpoint).hostname : ''
