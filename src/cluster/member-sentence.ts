@@ -28,7 +28,7 @@ export const settingFlags = (flags: readonly string[], clause: string): string =
   return clause
 }
 
-/** Builds a text that contains advice, and keeps the flags of that advice: keepingFlags`${problem}; ${next}`. */
+/** Builds a text around advice, and keeps the flags of that advice: keepingFlags`${problem}; ${next}`. */
 export const keepingFlags = (words: TemplateStringsArray, ...clauses: readonly string[]): string => {
   const whole = String.raw({ raw: words }, ...clauses)
   const advised = clauses.map((clause) => partsOf(clause).flags).filter((flags) => flags !== undefined)
