@@ -45,6 +45,7 @@ const check = async ({
   kernelMs,
   isUnreadable,
 }: Scene) => {
+  /** Those after the other details, which cost a round trip. */
   let rereads = 0
   const sources = IDS.map((id, index): MetricsSource => {
     const read = async (figures: Figures | undefined, agoMs: number) =>
@@ -69,7 +70,11 @@ const check = async ({
     from,
     everyMs: 0,
     probe: async () => ({ answers }),
-    details: async () => ({ members }),
+    details: async () => {
+      await new Promise(setImmediate)
+      rereads = 0
+      return { members }
+    },
   }
   const run = runAt(from === 'endpoints' ? answers.endpoints.map(({ endpoint }) => endpoint) : [])
   const probed = verdictOn({ from }, answers)
@@ -108,7 +113,7 @@ it.each<[string, Figures]>([
       leaders: 20,
     },
   ],
-])('a health check reads the metrics only once and finds no problem with %s', async (_, first) => {
+])('a health check does not watch the metrics, and finds no problem with %s', async (_, first) => {
   const { found, rereads, verdict } = await check({ first })
   expect([found, rereads, verdict.unchecked]).toEqual([[], 0, undefined])
 })

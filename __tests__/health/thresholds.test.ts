@@ -5,6 +5,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { TargetCertificates } from '../../src/cluster/target.js'
 import { DEFAULT_TIMEOUTS, parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
 import type { HostSignals } from '../../src/health/host-signals.js'
+import { unexpectedGap } from '../../src/health/signal.js'
 import type { MemberSignals } from '../../src/health/signals.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Collector } from '../../src/run/health/check.js'
@@ -44,27 +45,38 @@ interface Watch {
   /** The wait of the slowest read on the third member, which is the faulty one. */
   readonly waitMs?: number
   readonly electionMs?: number
+  readonly wasReadOnHost?: true
+  /** The members whose first reading times out. */
+  readonly silentAtFirst?: readonly number[]
 }
 
+const PROBE_MS = 100
+
 /** Runs the metrics collector on a simulated clock, and then the rules. */
-const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000 }: Watch) => {
+const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000, wasReadOnHost, silentAtFirst }: Watch) => {
   clock.ms = 0
-  const cost = { readings: 0, processes: 0 }
+  const cost = { processes: 0, laterReadings: 0 }
+  let isLastRoundTrip = true
   const sources = IDS.map((id, index): MetricsSource => {
     const read = async () => {
-      cost.readings++
+      if (!isLastRoundTrip) cost.laterReadings++
+      if (wasReadOnHost) cost.processes++
       const text = metricsText({ id, ...figuresAt(clock.ms, index === 2) })
-      return ok({ text, now: NOW, receivedAt: clock.ms })
+      return ok({ text, now: NOW, receivedAt: clock.ms, ...(wasReadOnHost && { wasReadOnHost }) })
     }
-    return { first: read, again: read, roundTrips: async () => (cost.processes++, []) }
+    const first = silentAtFirst?.includes(index) ? Promise.resolve(unexpectedGap('no answer')) : read()
+    return { first: () => first, again: read, roundTrips: async () => (cost.processes++, []) }
   })
+  clock.ms = PROBE_MS
   const base: Collector = {
     from: 'hosts',
     everyMs: 0,
     probe: async () => ({ answers: good }),
-    details: async () => ({
-      members: IDS.map(() => ({ timeouts: { heartbeatMs: electionMs / 10, electionMs } })),
-    }),
+    details: async () => {
+      await new Promise(setImmediate)
+      isLastRoundTrip = false
+      return { members: IDS.map(() => ({ timeouts: { heartbeatMs: electionMs / 10, electionMs } })) }
+    },
   }
   const run = { inputs: { desired: { endpoints: [], health: { timeoutMs: 0 } } } } as unknown as Run
   const reads = [0, 0, waitMs].map((ms) => ({
@@ -77,17 +89,21 @@ const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000 }: Watch) => {
     passedAtOnce: true,
     reads: Promise.resolve(reads),
   })
-  return { verdict: verdictOn(details), ...cost, watchedMs: clock.ms }
+  return { verdict: verdictOn(details), ...cost, watchedMs: clock.ms - PROBE_MS }
 }
 
-/** One sync was slow before the check. A disk that cannot keep up batches several writes into each sync. */
+/**
+ * One sync was slow before the check, and the next one begins with it. A disk that cannot keep up batches
+ * several writes into each sync.
+ */
 const slowDisk = (syncMs: number, writeEveryMs: number, more: Partial<Watch> & Figures = {}) =>
   watch({
     figuresAt: (ms, isFaulty) => {
       const history = { uptimeSeconds: MONTH, fast: 1e8, ...more }
+      const ended = (tookMs: number) => 1 + Math.floor((ms - tookMs) / Math.max(tookMs, writeEveryMs))
       return isFaulty
-        ? { ...history, delayed: { ms: syncMs, count: 1 + Math.floor(ms / Math.max(syncMs, writeEveryMs)) } }
-        : { ...history, fast: history.fast + Math.floor(ms / writeEveryMs) }
+        ? { ...history, delayed: { ms: syncMs, count: 1 + ended(syncMs) } }
+        : { ...history, fast: history.fast + ended(1) }
     },
     waitMs: syncMs / 2,
     ...more,
@@ -105,10 +121,15 @@ describe('a slow disk on a member with a month of fast syncs', () => {
     },
   )
 
-  it('is reported without a delayed read, once its slow syncs are frequent', async () =>
-    expect(
-      severityOf((await slowDisk(50, 300, { uptimeSeconds: 120, slow: 2, waitMs: 0 })).verdict, 'slow-disk'),
-    ).toBe(1))
+  it('is reported without a delayed read if a slow sync ends during the probe', async () =>
+    expect(severityOf((await slowDisk(50, 300, { waitMs: 0 })).verdict, 'slow-disk')).toBe(1))
+
+  it.each([
+    ['that member', [2]],
+    ['every member', [0, 1, 2]],
+  ])('is reported if the first reading of %s fails', async (_, silentAtFirst) =>
+    expect(severityOf((await slowDisk(120, 100, { silentAtFirst })).verdict, 'slow-disk')).toBe(1),
+  )
 
   it('never gets a less severe finding if its syncs take longer', () =>
     fc.assert(
@@ -127,25 +148,29 @@ describe('a slow disk on a member with a month of fast syncs', () => {
 })
 
 describe('the metrics of a healthy member', () => {
-  const figuresAt = (slow: number) => (ms: number) => ({ uptimeSeconds: MONTH, fast: 1e8 + ms, slow })
+  const figuresAt =
+    (slow: number, syncsPerMs = 1) =>
+    (ms: number) => ({
+      uptimeSeconds: MONTH,
+      fast: 1e8 + syncsPerMs * ms,
+      slow,
+      delayed: { ms: 50, count: 100 * slow },
+    })
+  const NO_COST = { laterReadings: 0, watchedMs: 0, verdict: { findings: [] } }
 
   it.each([
-    ['old slow syncs', { figuresAt: figuresAt(500) }],
     ['a delayed read', { figuresAt: figuresAt(0), waitMs: 60 }],
-  ])('are read only once despite %s', async (_, scene) =>
-    expect(await watch(scene)).toMatchObject({
-      readings: IDS.length,
-      watchedMs: 0,
-      verdict: { findings: [] },
-    }),
-  )
-
-  it('are read twice after old slow syncs and a delayed read, without starting a process on the host', async () =>
-    expect(await watch({ figuresAt: figuresAt(500), waitMs: 60 })).toMatchObject({
-      readings: 2 * IDS.length,
-      processes: 0,
-      verdict: { findings: [] },
-    }))
+    ['a few old slow syncs', { figuresAt: figuresAt(5) }],
+    ['a slow sync every minute', { figuresAt: figuresAt(500) }],
+    ['old slow syncs and a delayed read', { figuresAt: figuresAt(5), waitMs: 60 }],
+    ['old slow syncs and a delayed read, without writes', { figuresAt: figuresAt(5, 0), waitMs: 60 }],
+  ])('cost no further round trip or process despite %s', async (_, scene) => {
+    expect(await watch(scene)).toMatchObject({ ...NO_COST, processes: 0 })
+    expect(await watch({ ...scene, wasReadOnHost: true })).toMatchObject({
+      ...NO_COST,
+      processes: IDS.length,
+    })
+  })
 })
 
 it.each([150, 400, 1000])(

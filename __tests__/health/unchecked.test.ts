@@ -4,6 +4,7 @@ import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Site } from '../../src/host/site.js'
 import { compareData, type DataQueries } from '../../src/observe/data.js'
 import { readMetricsAsRoot } from '../../src/observe/health/metrics.js'
+import { askLoopback } from '../../src/observe/loopback.js'
 import { comparableMembers } from '../../src/observe/health/probe.js'
 import { findRaftMismatches } from '../../src/run/health/raft-members.js'
 import { inspectRunningMembers, withoutHostSignals } from '../../src/run/health/running-members.js'
@@ -108,9 +109,10 @@ it.each<[OpenFailure['kind'], readonly string[]]>([
       metricsUrl: 'http://127.0.0.1:2381',
       openTcp: () => Promise.reject(new OpenFailure(kind, kind)),
       run: async () => ({ stdout: '', stderr: 'bash: not found' }),
-    }
+      layout: { caDir: '/ca' },
+    } as unknown as Site
     const member = { ...memberAt('10.0.0.1'), clientUrl: 'http://10.0.0.1:2379' }
-    const metrics = await readMetricsAsRoot({ ...site, layout: { caDir: '/ca' } } as unknown as Site, member)
+    const metrics = await readMetricsAsRoot(site, member, askLoopback(site))
     const verdict = verdictOn({ members: metrics.ok ? [] : [{ metrics }] })
     expect([resultOf(verdict, 'slow-disk'), warnedMembers(verdict)]).toEqual(['not checked', warned])
   },

@@ -6,8 +6,10 @@ import { statSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { COUNTING_DELAYS_MS } from '../../../bench/delay-proxy.js'
 import { delayed } from '../../../bench/ssh-routes.js'
+import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
+import { etcdctl } from '../support/roll-faults.js'
 
 const runThroughProxy = async (operation: string, delayMs: number) => {
   const [lab, trips] = [await e2eLab(), { count: 0 }]
@@ -49,25 +51,41 @@ test('a fresh deploy takes 17 round trips, besides the upload and the wait for t
   expect(Math.min(...fixedTrips), fixedTrips.join()).toBeLessThanOrEqual(17)
 })
 
-test.each([
+/** Every member that has run for a while has had some. */
+const leaveSlowSyncs = async (lab: Lab): Promise<void> => {
+  const write = (times: number) =>
+    lab.on(1, `for n in $(seq ${times}); do ${etcdctl(lab, 1)} put key $n; done`)
+  await lab.command('stall', '1', 'etcd', '40')
+  await write(6).finally(() => lab.command('stall', '1', 'etcd', '0'))
+  await write(20)
+}
+
+const HEALTH_LIMITS = { trips: 10, commands: 12, etcdctls: 10, kilobytes: 4200 }
+
+test.each<[string, string, typeof HEALTH_LIMITS, prepare?: typeof leaveSlowSyncs]>([
   ['a deploy with nothing to change', 'deploy', { trips: 12, commands: 12, etcdctls: 12, kilobytes: 5250 }],
-  ['health', 'health', { trips: 10, commands: 12, etcdctls: 10, kilobytes: 4200 }],
-])('%s stays within its limits for round trips, commands and loaded code', async (_, operation, limits) => {
-  const lab = await e2eLab()
-  // Creates the cluster, unless the first test already has.
-  expect((await run(await lab.inputs([1, 2, 3], VERSION))).errors).toEqual([])
-  const runs: Awaited<ReturnType<typeof runThroughProxy>>[] = []
-  for (const delayMs of COUNTING_DELAYS_MS) {
-    runs.push(await runThroughProxy(operation, delayMs))
-    if (runs.at(-1)!.trips <= limits.trips) break
-  }
-  const { commands, etcdctls, kilobytes } = runs[0]!
-  const trips = Math.min(...runs.map((one) => one.trips))
-  const counts = { trips, commands: commands.length, etcdctls, kilobytes }
-  for (const [what, limit] of Object.entries(limits)) {
-    const found = counts[what as keyof typeof counts]
-    // Half the limit would mean that the log has changed, and this test no longer sees the work.
-    expect.soft(found, what).toBeGreaterThan(limit / 2)
-    expect.soft(found, what).toBeLessThanOrEqual(limit)
-  }
-})
+  ['health', 'health', HEALTH_LIMITS],
+  ['health on a member with earlier slow syncs', 'health', HEALTH_LIMITS, leaveSlowSyncs],
+])(
+  '%s stays within its limits for round trips, commands and loaded code',
+  async (_, operation, limits, prepare = undefined) => {
+    const lab = await e2eLab()
+    // Creates the cluster, unless the first test already has.
+    expect((await run(await lab.inputs([1, 2, 3], VERSION))).errors).toEqual([])
+    await prepare?.(lab)
+    const runs: Awaited<ReturnType<typeof runThroughProxy>>[] = []
+    for (const delayMs of COUNTING_DELAYS_MS) {
+      runs.push(await runThroughProxy(operation, delayMs))
+      if (runs.at(-1)!.trips <= limits.trips) break
+    }
+    const { commands, etcdctls, kilobytes } = runs[0]!
+    const trips = Math.min(...runs.map((one) => one.trips))
+    const counts = { trips, commands: commands.length, etcdctls, kilobytes }
+    for (const [what, limit] of Object.entries(limits)) {
+      const found = counts[what as keyof typeof counts]
+      // Half the limit would mean that the log has changed, and this test no longer sees the work.
+      expect.soft(found, what).toBeGreaterThan(limit / 2)
+      expect.soft(found, what).toBeLessThanOrEqual(limit)
+    }
+  },
+)

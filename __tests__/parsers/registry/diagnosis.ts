@@ -1,4 +1,8 @@
-import { parseSocketRoundTrips, parseVitalMetrics } from '../../../src/etcd/api/vital-signs.js'
+import {
+  hasHadSlowSync,
+  parseSocketRoundTrips,
+  parseVitalMetrics,
+} from '../../../src/etcd/api/vital-signs.js'
 import { keySizesReader, printableKey } from '../../../src/etcd/storage/key-sizes.js'
 import { visible } from '../../../src/text.js'
 import { SOCKETS, vitalMetrics } from '../../etcd/vital-signs.fixture.js'
@@ -21,9 +25,10 @@ export const DIAGNOSIS: readonly Parser[] = [
     },
   },
   {
-    name: 'parseVitalMetrics, parseSocketRoundTrips',
+    name: 'parseVitalMetrics, hasHadSlowSync, parseSocketRoundTrips',
     read: (text) => [
       parseVitalMetrics([text, text], { now: 0, heartbeatMs: 100, electionMs: 1000 }),
+      hasHadSlowSync(text),
       parseSocketRoundTrips(text),
     ],
     samples: [vitalMetrics({ syncs: [5, 2, 1] }), SOCKETS],

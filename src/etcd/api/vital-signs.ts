@@ -87,6 +87,10 @@ const latencyOf = (buckets: readonly Sample[], earlier: readonly Sample[], heart
   return { samples, medianMs: quantile(0.5), p99Ms: quantile(0.99), overHeartbeat: samples - inTime }
 }
 
+/** Checks whether a sync of the log has taken longer than `SLOW_MS` since the member's start. */
+export const hasHadSlowSync = (text: string): boolean =>
+  latencyOf(samplesOf(text, METRICS.logSyncs), [], SLOW_MS.logSyncs).overHeartbeat > 0
+
 /** The codes that etcd's alert etcdHighNumberOfFailedGRPCRequests counts (contrib/mixin). */
 const SERVER_ERRORS = [
   'Unknown',
@@ -144,8 +148,6 @@ export interface MetricsRead extends Pick<
   readonly speed: MemberSpeed
   /** The syncs of the log that outlasted the election timeout. */
   readonly stalls: Watched<number>
-  /** The syncs of the log since its start that took longer than `SLOW_MS`. */
-  readonly slowSyncs: number
   /** It had one leader throughout the window. False without a window. */
   readonly keptLeader: boolean
   /** Requests reached it in the window, and got no reply. */
@@ -212,7 +214,6 @@ export const parseVitalMetrics = (
     quota: Math.max(0, gaugeIn(last, 'quota') ?? 0),
     ...(compactedAt && { compactedAgoMs: Math.max(0, now - compactedAt) * 1000 }),
     stalls: counter((samples) => latencyOf(all(samples, 'logSyncs'), [], electionMs).overHeartbeat),
-    slowSyncs: latencyOf(all(last, 'logSyncs'), [], SLOW_MS.logSyncs).overHeartbeat,
     keptLeader: earlier !== last && keptLeader(earlier, last),
     waitsForRaft: waitsForRaft(earlier, last),
     isDefragmenting: [earlier, last].some((samples) => gaugeIn(samples, 'defragmenting')),

@@ -6,7 +6,7 @@ import type { Gap, Signal } from '../../health/signal.js'
 import { downloadMetrics, readPeerSockets } from '../../host/diagnosis.js'
 import type { Site } from '../../host/site.js'
 import { visibleLine } from '../../text.js'
-import { askLoopback, type LoopbackReply, type LoopbackRequest } from '../loopback.js'
+import type { AskLoopback, LoopbackReply, LoopbackRequest } from '../loopback.js'
 import { whyUnanswered } from './self-report.js'
 
 export interface MetricsReading {
@@ -15,6 +15,8 @@ export interface MetricsReading {
   readonly now: number
   /** `performance.now()` when the reply arrived. */
   readonly receivedAt: number
+  /** It took a process on the host. */
+  readonly wasReadOnHost?: true
 }
 
 export const ALL_METRICS: LoopbackRequest = { path: '/metrics', timeoutMs: 5000, compressed: true }
@@ -40,8 +42,9 @@ export const metricsInReply = (reply: LoopbackReply): Signal<MetricsReading> => 
 export const readMetricsAsRoot = async (
   site: Site,
   { clientUrl }: Member,
+  ask: AskLoopback,
 ): Promise<Signal<MetricsReading>> => {
-  const reply = await askLoopback(site)(ALL_METRICS)
+  const reply = await ask(ALL_METRICS)
   const forwarded = metricsInReply(reply)
   // A second attempt would only wait for a silent member again.
   if (forwarded.ok || reply.kind === 'failed') return forwarded
@@ -55,7 +58,7 @@ const readOnHost = async (site: Site, url: string): Promise<Signal<MetricsReadin
     const { text, complaint } = await downloadMetrics(site, url, METRICS_PATTERN)
     const date = text.startsWith('Date: ') ? text.slice('Date: '.length, text.indexOf('\n')) : undefined
     const reading = metricsInReply({ kind: 'answered', status: 200, body: text, date })
-    if (reading.ok) return reading
+    if (reading.ok) return { ok: true, value: { ...reading.value, wasReadOnHost: true } }
     // bash prints the error's text, and openssl its number.
     if (complaint.includes('Connection refused') || complaint.includes('errno=111'))
       return noMetrics('the member refuses connections')

@@ -11,7 +11,7 @@ import {
   readMetricsAsRoot,
   readRoundTrips,
 } from '../../observe/health/metrics.js'
-import { type AskLoopback, startMetricsRequest } from '../../observe/loopback.js'
+import { type AskLoopback, keptLoopback, startMetricsRequest } from '../../observe/loopback.js'
 import { endpointAgent } from '../../runner/endpoint-connection.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
@@ -43,8 +43,10 @@ export const metricsFromHosts = (
   desired.members.map((member) => {
     const site = sites.find((one) => one.member === member.name)
     if (site === undefined) return UNREACHED_SOURCE
+    const { ask, close } = keptLoopback(site)
     return {
-      ...startReading(() => readMetricsAsRoot(site, member)),
+      ...startReading(() => readMetricsAsRoot(site, member, ask)),
+      close,
       roundTrips: () => readRoundTrips(site, member, desired.members),
     }
   })

@@ -1,8 +1,9 @@
-/** Turns readings of the members' metrics into health signals. A healthy cluster is read only once. */
+/** Turns readings of the members' metrics into health signals. A healthy cluster is not waited for. */
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import type { PeerReport } from '../../cluster/status/peer-links.js'
 import {
   DEFAULT_TIMEOUTS,
+  hasHadSlowSync,
   memberIdIn,
   parseVitalMetrics,
   type RaftTimeouts,
@@ -52,21 +53,42 @@ export const withMetrics = <Base extends Collector>(
   ...collector,
   details: async (waited: Waited) => {
     try {
-      const details = await collector.details(waited)
-      return { ...details, ...(await collectMetrics(run, waited, details.members ?? [], request)) }
+      const [details, afterProbe] = await Promise.all([
+        collector.details(waited),
+        readAfterProbe(waited, request),
+      ])
+      return {
+        ...details,
+        ...(await collectMetrics(run, waited, details.members ?? [], request, afterProbe)),
+      }
     } finally {
       for (const source of request.sources) source.close?.()
     }
   },
 })
 
+/**
+ * Reads the metrics again if a member has ever had a slow sync. This uses the open connections, beside the
+ * other details, so it costs neither a round trip nor a process.
+ */
+const readAfterProbe = async ({ passedAtOnce }: Waited, { sources }: MetricsRequest): Promise<Readings> => {
+  const first = await Promise.all(sources.map((source) => source.first()))
+  const read = valuesOf(first)
+  const isFree = !read.some(({ wasReadOnHost }) => wasReadOnHost)
+  if (!passedAtOnce || !isFree || !read.some(({ text }) => hasHadSlowSync(text))) return []
+  return Promise.all(
+    sources.map(async (source, index) => (first[index]!.ok ? source.again() : first[index]!)),
+  )
+}
+
 const collectMetrics = async (
   run: Run,
   { verdict, passedAtOnce, reads }: Waited,
   members: readonly MemberSignals[],
   { sources, sites = [], windowMs }: MetricsRequest,
+  afterProbe: Readings,
 ): Promise<{ readonly members: readonly MemberSignals[]; readonly links: readonly PeerReport[] }> => {
-  const first = await Promise.all(sources.map((source) => source.first()))
+  let first: Readings = await Promise.all(sources.map((source) => source.first()))
   const signalsUpTo = (last: Readings, roundTrips: readonly (KernelTimes | undefined)[] = []) =>
     last.map((reading, index) => {
       const signal = metricsSignal(first[index]!, reading, members[index]?.timeouts)
@@ -94,16 +116,22 @@ const collectMetrics = async (
     !passedAtOnce ||
     wasSlow ||
     signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected))
-  const mayHaveSlowDisk = signals.some(
-    (one, index) => one.ok && mayHaveBecomeSlow(one.value, readDelayMs(verdict, index, timed?.[index])),
+  const duringProbe = signalsUpTo(afterProbe)
+  const mayHaveSlowDisk = duringProbe.some(
+    (one, index) =>
+      one.ok &&
+      mayHaveBecomeSlow(one.value, valuesOf(duringProbe), readDelayMs(verdict, index, timed?.[index])),
   )
   if (hasTrouble || mayHaveSlowDisk) {
-    const began = Math.max(...first.map((reading) => (reading.ok ? reading.value.receivedAt : -Infinity)))
+    const elapsedMs = () =>
+      performance.now() - Math.max(...valuesOf(first).map(({ receivedAt }) => receivedAt))
     let lengthMs = windowMs ?? SHORT_WINDOW_MS
     do {
-      await pause(Math.max(0, began + lengthMs - performance.now()), run.signal)
+      await pause(Math.max(0, lengthMs - elapsedMs()), run.signal)
       last = await readAgain()
-      lengthMs = Math.max(lengthMs, performance.now() - began) + SHORT_WINDOW_MS
+      // A member's window begins with its first reading that succeeds.
+      first = first.map((reading, index) => (reading.ok ? reading : last[index]!))
+      lengthMs = Math.max(lengthMs, elapsedMs()) + SHORT_WINDOW_MS
     } while (lengthMs < LONG_WINDOW_MS + SHORT_WINDOW_MS && isInconclusive(verdict, signalsUpTo(last)))
     // These start a process on each host, and say nothing about a disk.
     const roundTrips = sources.map(async (source, index) =>
@@ -127,6 +155,9 @@ const collectMetrics = async (
   return { members: signals.map((metrics, index) => ({ ...members[index], metrics })), links }
 }
 
+const valuesOf = <Value>(signals: readonly Signal<Value>[]): readonly Value[] =>
+  signals.flatMap((signal) => (signal.ok ? [signal.value] : []))
+
 /** Compares a member's probe with the fastest one, and its slowest timed read with the median. */
 const readDelayMs = ({ endpoints }: HealthVerdict, index: number, timed: ReadLatency | undefined): number => {
   const { tookMs = 0 } = endpoints[index]!
@@ -139,7 +170,7 @@ const readDelayMs = ({ endpoints }: HealthVerdict, index: number, timed: ReadLat
 
 /** A check that fails anyway is not prolonged. */
 const isInconclusive = ({ healthy }: HealthVerdict, signals: readonly Signal<MetricsSignal>[]): boolean => {
-  const read = signals.flatMap((signal) => (signal.ok ? signal.value : []))
+  const read = valuesOf(signals)
   return healthy && read.some((signal) => needsLongerWindow(signal, read))
 }
 
