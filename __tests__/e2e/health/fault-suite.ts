@@ -32,6 +32,8 @@ export interface Injected {
   readonly fix: () => Promise<unknown>
 }
 
+export type Injections<Id extends string> = Readonly<Record<Id, (target: Target) => Promise<Injected>>>
+
 export const SETTLE = { timeout: 60_000, interval: 250 }
 
 type Define = (title: string, body: (target: Target) => Promise<void>) => void
@@ -82,7 +84,7 @@ const resetCounters = async (cluster: AtWork): Promise<void> => {
 
 export const testFaults = <Id extends string>(
   faults: Readonly<Record<Id, Fault>>,
-  injections: Readonly<Record<NoInfer<Id>, (target: Target) => Promise<Injected>>>,
+  injections: Injections<NoInfer<Id>>,
   deployInputs: Inputs = {},
 ): void =>
   onEachRelease((define) => {

@@ -2,7 +2,10 @@ import { availableParallelism } from 'node:os'
 import { Worker } from 'node:worker_threads'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { e2eLab, VERSION } from '../support/lab.js'
+import { startStreamingClients } from '../support/streaming-clients.js'
+import { onEachRelease } from './fault-suite.js'
 import { CHECK_MODES, deployForChecks, type LoginCluster } from './login-cluster.js'
+import { MODES } from './modes.js'
 
 /** Checks for each of the four combinations of login and load. */
 const CHECKS = Math.ceil(Number(process.env['E2E_CHECKS'] ?? 200) / 4)
@@ -37,3 +40,18 @@ describe.each(['a certificate', 'a password'])('a healthy cluster with %s', { ta
     },
   )
 })
+
+describe('a healthy cluster with a writer, a watch and a lease', { tags: ['long'] }, () =>
+  onEachRelease((test) =>
+    test('has no finding in 100 checks of all modes', async ({ addresses, client, check }) => {
+      const urls = addresses.map((address) => `https://${address}:2379`)
+      const clients = await startStreamingClients(urls, client)
+      onTestFinished(clients.stop)
+      for (let number = 0; number < 100; number++) {
+        const { mode, result, findings } = await check(MODES[number % MODES.length]!)
+        expect.soft([result.exitCode, findings], `check ${number} with ${mode}`).toEqual([0, []])
+      }
+      await clients.expectUndisturbed()
+    }),
+  ),
+)

@@ -1,0 +1,104 @@
+import { createSocket, type RemoteInfo } from 'node:dgram'
+import { once } from 'node:events'
+import { writeFile } from 'node:fs/promises'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { pairExpiringIn } from '../support/openssl.js'
+import { waitForPeerConnections } from '../support/peer-connections.js'
+import { type Injected, type Injections, SETTLE, type Target } from './fault-suite.js'
+import type { NETWORK_FAULTS } from './fault-table.js'
+
+/** Unlike the lab's firewall, a routing rule also shuts the runner out. The host still reaches itself. */
+const dropPackets = async ({ onFollower }: Target, ...selectors: readonly string[]): Promise<Injected> => {
+  const rules = (verb: string) =>
+    onFollower(selectors.map((selector) => `ip rule ${verb} ${selector} blackhole`).join('; '))
+  await rules('add')
+  return { fix: () => rules('del') }
+}
+
+/** etcd reads the files at each handshake, and its open peer connections stay up. */
+const installCertificates = async (
+  { lab, addresses, operate }: Target,
+  hosts: readonly number[],
+  days: number,
+): Promise<Injected> => {
+  for (const host of hosts) {
+    const { certificate, key } = await pairExpiringIn(lab, addresses[host - 1]!, days)
+    for (const [file, pem] of Object.entries({ 'etcd.pem': certificate, 'etcd-key.pem': key }))
+      await writeFile(`${lab.dir}/hosts/${host}/root/etc/kubernetes/ssl/${file}`, pem)
+  }
+  return { hosts, says: /deploy/, fix: () => operate('deploy') }
+}
+
+/** Not every kernel has netem. Datagrams that circulate keep 230 ms of traffic in the queue, without loss. */
+const congestLink = async ({ lab, follower, onFollower }: Target): Promise<Injected> => {
+  const socket = createSocket('udp4').bind(0, lab.bridge)
+  await once(socket, 'listening')
+  socket.on('message', (packet, from) => socket.send(packet, from.port, from.address))
+  await lab.command('slow', String(follower), '4mbit')
+  const echo = `exec <>/dev/udp/${lab.bridge}/${socket.address().port} >&0; echo; exec cat`
+  const greeting = once(socket, 'message', { signal: AbortSignal.timeout(SETTLE.timeout) })
+  await onFollower(`systemd-run --collect --unit=echo -p RuntimeMaxSec=300 bash -c '${echo}'`)
+  const [, { port, address }] = (await greeting) as [Buffer, RemoteInfo]
+  for (let n = 0; n < 80; n++) socket.send(Buffer.alloc(1400), port, address)
+  // The kernel smooths its round-trip times.
+  await sleep(5000)
+  return {
+    fix: async () => {
+      await onFollower('systemctl stop echo')
+      socket.close()
+      await lab.command('slow', String(follower), '0')
+    },
+  }
+}
+
+/** Several election timeouts, so that the member has lost its leader before the checks start. */
+const PARTITION_MS = 6000
+
+export const NETWORK_INJECTIONS: Injections<keyof typeof NETWORK_FAULTS> = {
+  clientPortClosed: (target) => dropPackets(target, 'sport 2379'),
+
+  peerPortClosed: async ({ lab, leader, follower, otherFollower, name, onFollower }) => {
+    await onFollower('systemctl stop etcd')
+    await lab.command('firewall', String(follower), 'reject', '2380')
+    await onFollower('systemctl start etcd')
+    return {
+      // A link belongs to the member that cannot connect.
+      hosts: [leader, otherFollower],
+      says: new RegExp(`to ${name(follower)}`),
+      fix: () => lab.command('firewall', String(follower), 'off'),
+    }
+  },
+
+  partitioned: async (target) => {
+    const injected = await dropPackets(target, 'sport 2380', 'dport 2380')
+    await sleep(PARTITION_MS)
+    return {
+      says: /peer port/,
+      fix: async () => {
+        await injected.fix()
+        // Log entries and heartbeats use separate connections. While only the first has resumed, the member
+        // finds and loses its leader with each entry, and etcd counts that as a leader change.
+        await waitForPeerConnections(target.lab, target.hosts)
+      },
+    }
+  },
+
+  slowLink: congestLink,
+
+  leaderChanges: async (target) => {
+    const { etcdctl, name, leader, follower } = target
+    for (let turn = 0; turn < 6; turn++) {
+      const [from, to] = turn % 2 === 0 ? [leader, follower] : [follower, leader]
+      const id = await etcdctl(`member list | grep ${name(to)} | cut -d, -f1`)
+      await etcdctl(`move-leader ${id}`, from)
+    }
+    return { hosts: target.hosts, fix: () => target.operate('restart') }
+  },
+
+  certificateDue: async (target) => ({
+    ...(await installCertificates(target, [target.follower], 5)),
+    says: new RegExp(`${target.name(target.follower)}.*deploy`),
+  }),
+
+  certificatesExpired: (target) => installCertificates(target, target.hosts, 0),
+}

@@ -1,0 +1,70 @@
+import { expect } from 'vitest'
+import { type Injections, SETTLE, type Target } from './fault-suite.js'
+import type { SERVICE_FAULTS } from './fault-table.js'
+import { addDropIn, connectClients, REMOVE_DROP_IN } from './unit-faults.js'
+
+const unitProperty = async ({ onFollower }: Target, name: string): Promise<string> =>
+  (await onFollower(`systemctl show -P ${name} etcd`)).trim()
+
+export const SERVICE_INJECTIONS: Injections<keyof typeof SERVICE_FAULTS> = {
+  stopped: async ({ onFollower }) => {
+    await onFollower('systemctl stop etcd')
+    return { says: /systemctl start etcd/, fix: () => onFollower('systemctl start etcd') }
+  },
+
+  lostQuorum: async ({ lab, follower, otherFollower, leaderNow, onAll }) => {
+    const hosts = [follower, otherFollower]
+    for (const host of hosts) await lab.on(host, 'systemctl stop etcd')
+    await expect.poll(leaderNow, SETTLE).toBe(0)
+    return { hosts, says: /systemctl start etcd/, fix: () => onAll('systemctl start etcd') }
+  },
+
+  hostOff: async ({ lab, follower }) => {
+    await lab.command('kill', String(follower))
+    return { fix: () => lab.command('boot', String(follower)) }
+  },
+
+  frozen: async ({ onFollower, operate }) => {
+    await onFollower('systemctl kill -s STOP etcd')
+    return { says: /the restart operation/, fix: () => operate('restart') }
+  },
+
+  crashes: async (target) => {
+    const { onFollower } = target
+    await onFollower(addDropIn('RestartSec=100ms'))
+    for (const restarts of ['1', '2', '3']) {
+      await onFollower('systemctl kill -s KILL etcd')
+      await expect.poll(() => unitProperty(target, 'NRestarts'), SETTLE).toBe(restarts)
+      await expect.poll(() => unitProperty(target, 'ActiveState'), SETTLE).toBe('active')
+    }
+    await onFollower(REMOVE_DROP_IN)
+    return { says: /KILL/, fix: () => onFollower('systemctl restart etcd') }
+  },
+
+  cannotStart: async ({ lab, follower, onFollower }) => {
+    await onFollower('systemctl stop etcd')
+    await lab.command('occupy', String(follower), '2380')
+    await onFollower('! systemctl start etcd')
+    return {
+      says: /2380.*reset-failed/,
+      fix: async () => {
+        await lab.command('free', String(follower), '2380')
+        await onFollower('systemctl reset-failed etcd; systemctl restart etcd')
+      },
+    }
+  },
+
+  disabled: async ({ onFollower }) => {
+    await onFollower('systemctl disable etcd')
+    return { says: /systemctl enable etcd/, fix: () => onFollower('systemctl enable etcd') }
+  },
+
+  clockSkew: async ({ lab, follower }) => {
+    await lab.command('clock', String(follower), '+90s')
+    return { fix: () => lab.command('clock', String(follower), '0') }
+  },
+
+  fewDescriptors: (target) => connectClients(target, 820),
+
+  noDescriptors: (target) => connectClients(target, 900),
+}

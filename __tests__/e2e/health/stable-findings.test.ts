@@ -1,0 +1,67 @@
+/** Alerts are keyed by `kind` and `member`, so these must not change while a fault lasts. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { describe, expect } from 'vitest'
+import { shownLog } from '../support/shape.js'
+import { delaySyncs, DISK_INJECTIONS } from './disk-injections.js'
+import { type Injected, type Injections, onEachRelease, type Target } from './fault-suite.js'
+import { DISK_FAULTS, type Fault, NETWORK_FAULTS, SERVICE_FAULTS } from './fault-table.js'
+import type { Checked } from './modes.js'
+import { NETWORK_INJECTIONS } from './network-injections.js'
+import { SERVICE_INJECTIONS } from './service-injections.js'
+
+const CHECKS = 10
+
+/** A failing check mostly waits for timeouts, so the checks overlap. */
+const START_EVERY_MS = 2000
+
+interface Scenario extends Pick<Fault, 'title' | 'root'> {
+  readonly inject: (target: Target) => Promise<Injected>
+  readonly inputs?: Readonly<Record<string, string>>
+}
+
+const scenarios = <Id extends string>(
+  faults: Readonly<Record<Id, Fault>>,
+  injections: Injections<Id>,
+  ids: readonly NoInfer<Id>[],
+): readonly Scenario[] => ids.map((id) => ({ ...faults[id], inject: injections[id] }))
+
+const SCENARIOS: readonly Scenario[] = [
+  ...scenarios(SERVICE_FAULTS, SERVICE_INJECTIONS, ['stopped', 'lostQuorum', 'frozen', 'fewDescriptors']),
+  ...scenarios(DISK_FAULTS, DISK_INJECTIONS, ['slowDisk', 'hungDisk', 'noSpace']),
+  ...scenarios(NETWORK_FAULTS, NETWORK_INJECTIONS, ['peerPortClosed', 'partitioned']),
+  {
+    title: 'Disk syncs take 700 ms on both followers, with max-latency',
+    root: { errors: ['latency'], warnings: ['slow-disk'] },
+    inject: (target) =>
+      delaySyncs(target, [target.follower, target.otherFollower], { byMs: 700, forMs: 5000 }),
+    inputs: { 'max-latency': '500ms' },
+  },
+]
+
+const alertKey = ({ findings }: Checked): string =>
+  [...new Set(findings.map(({ kind, member }) => `${kind}:${member}`))].sort().join(' ')
+
+const checkRepeatedly = ({ check }: Target, { inputs }: Scenario): Promise<readonly Checked[]> =>
+  Promise.all(
+    Array.from({ length: CHECKS }, async (_, number) => {
+      await sleep(number * START_EVERY_MS)
+      return check(number % 2 === 0 ? 'root' : 'status', inputs)
+    }),
+  )
+
+describe('ten runs of health and status report the same kinds and members', { tags: ['long'] }, () =>
+  onEachRelease((test) => {
+    for (const scenario of SCENARIOS)
+      test(scenario.title, async (target) => {
+        const { fix } = await scenario.inject(target)
+        const checks = await checkRepeatedly(target, scenario).finally(fix)
+        const keys = checks.map(alertKey)
+        const logs = [...new Set(keys)].map((key) => shownLog(checks[keys.indexOf(key)]!.result))
+        expect(keys, [...keys, ...logs].join('\n')).toEqual(keys.map(() => keys[0]))
+        const { errors = [], warnings = [] } = scenario.root
+        expect(checks[0]!.findings.map(({ kind }) => kind)).toEqual(
+          expect.arrayContaining([...errors, ...warnings]),
+        )
+      })
+  }),
+)
