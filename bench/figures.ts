@@ -21,6 +21,14 @@ export const ratios = (values: readonly number[], others: readonly number[]): re
     return other === undefined ? [] : [value / other]
   })
 
+/** Returns the longest interval between two neighboring times, in whole milliseconds. */
+export const longestGap = (times: readonly number[]): number =>
+  Math.round(
+    times
+      .toSorted((a, b) => a - b)
+      .reduce((most, time, at, sorted) => Math.max(most, time - (sorted[at - 1] ?? time)), 0),
+  )
+
 /** The chance that an equally fast bundle loses this many rounds in a row is 1 in 32. */
 const MIN_ROUNDS = 5
 

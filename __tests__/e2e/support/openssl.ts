@@ -26,9 +26,12 @@ export const certificateText = (certificate: string, caFile: string): Promise<st
   })
 
 /** Returns a client certificate from the lab's CA and its key, created with openssl. */
-export const clientCertificate = async (lab: Pick<Lab, 'ca'>): Promise<Record<string, string>> => {
+export const clientCertificate = async (
+  lab: Pick<Lab, 'ca'>,
+  subject = '/CN=monitor',
+): Promise<Record<string, string>> => {
   const usage = 'keyUsage=critical,digitalSignature\nextendedKeyUsage=clientAuth\n'
-  const { certificate, key } = await signedByLab(lab, '/CN=monitor', usage)
+  const { certificate, key } = await signedByLab(lab, subject, usage)
   return { 'client-cert': certificate, 'client-key': key }
 }
 
