@@ -1,12 +1,11 @@
 /** Reads metrics and key sizes on a host. Nothing here writes, and no value of a key leaves the host. */
 import { Writable } from 'node:stream'
-import { throughDetours } from '../cluster/addresses.js'
-import { bareHost, type Member, portOf } from '../cluster/member.js'
+import { type Member, portOf } from '../cluster/member.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { clientFiles, memberPrefix, toolkitOf } from './as-member.js'
 import { commandFailure } from './refusal.js'
 import { sh } from './scripts.js'
-import { dataDirAt, type Site } from './site.js'
+import { dataDirAt, type Site, socketOnHost } from './site.js'
 
 /** The slowest reading allowed for, in bytes a second: a file of tiny keys, on a busy host. */
 const SLOWEST_READING = 512 * 1024
@@ -70,11 +69,10 @@ export const downloadMetrics = async (
   const toolkit = toolkitOf(site)
   const { certificate, key } = clientFiles(site)
   const tls = url.startsWith('https:') ? [certificate, key, ...(toolkit ? memberPrefix(toolkit) : [])] : []
-  const address = throughDetours(site.detours, bareHost(new URL(url).hostname))
   const { stdout, stderr } = await site.run({
     label: 'read the metrics',
     script: sh['metrics'],
-    args: [pattern, address, String(portOf(url)), ...tls],
+    args: [pattern, ...socketOnHost(site, url), ...tls],
     timeoutMs: READ_MS,
   })
   return { text: stdout, complaint: stderr.trim().split('\n').at(-1) ?? '' }

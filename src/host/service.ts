@@ -4,7 +4,7 @@ import type { HostSession } from '../ssh/port.js'
 import { splitOnce } from '../text.js'
 import { runScript } from './refusal.js'
 import { sh } from './scripts.js'
-import type { Site } from './site.js'
+import { type Site, socketOnHost } from './site.js'
 
 /** The properties of a service from `systemctl show`, without the unit file. */
 export type ServiceState = Omit<ServiceFact, 'unit'>
@@ -220,7 +220,8 @@ export const restartService = async (site: Site, killAfterSeconds?: number): Pro
     args: [
       serviceName,
       `${STATE_DIR}/${serviceName}`,
-      ...(killAfterSeconds ? [String(killAfterSeconds)] : []),
+      killAfterSeconds ? String(killAfterSeconds) : '',
+      ...(site.metricsUrl === undefined ? [] : socketOnHost(site, site.metricsUrl)),
     ],
     timeoutMs: 120_000,
     what: `cannot restart the service ${serviceName}`,

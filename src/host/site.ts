@@ -1,8 +1,9 @@
 import { shell } from '../advised-command.js'
+import { throughDetours } from '../cluster/addresses.js'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
-import type { Member } from '../cluster/member.js'
+import { bareHost, type Member, portOf } from '../cluster/member.js'
 import { dataDirOnHost, type Discovery } from '../cluster/places.js'
 import type { HostSession } from '../ssh/port.js'
 
@@ -30,6 +31,12 @@ export interface Site extends EtcdSession {
 /** Returns the member's data directory as its host sees it; empty if it is unknown. */
 export const dataDirAt = ({ discovery, layout }: Site): string =>
   discovery ? dataDirOnHost(discovery) : layout.dataDir
+
+/** Returns the address and the port at which a member's host reaches one of its URLs, as script arguments. */
+export const socketOnHost = ({ detours }: Site, url: string): readonly string[] => [
+  throughDetours(detours, bareHost(new URL(url).hostname)),
+  String(portOf(url)),
+]
 
 /** Words a command for a message: "systemctl start etcd on a, b and systemctl start etcd3 on c". */
 export const systemctlOn = (verb: string, sites: readonly Site[]): string =>

@@ -1,5 +1,6 @@
 # Restarts a service, and waits until systemd reports on the new process.
-# Arguments: service, state directory, and optionally the seconds after which the old process is killed.
+# Arguments: service, state directory, then optionally the seconds after which the old process is killed (or
+# ''), and the address and port of its metrics without TLS.
 
 state=$2
 . lib/roll.sh
@@ -29,6 +30,8 @@ elif [ -n "${3-}" ]; then
 fi
 systemctl reset-failed -- "$1.service" 2>/dev/null
 . lib/hang-up.sh
+. lib/close-streams.sh
+[ $# -lt 5 ] || close_streams_once_idle "$pid" "$4" "$5"
 hang_up_once_closed "$pid"
 # Wait up to two seconds for the restart. etcd is usually ready by then, and an earlier health check would be
 # wasted.
