@@ -42,6 +42,13 @@ describe('internal fields of the desired and observed state in a JSON report', (
   it('are restored for a replay', () =>
     expect(factsOf(reportOf(outcome({ recorded: facts() })).recorded!)).toEqual(facts()))
 
+  it('include isPod, which a report of 1.1.0 shows only in runBy', () => {
+    const owners = ['the static pod /etcd.yaml', 'the container kubepods/abc', 'the container etcd']
+    const hosts = observed.hosts.map((host, index) => ({ ...host, runBy: owners[index]! }))
+    const replayed = factsOf(recordFacts(w.desired, { ...observed, hosts }, w.now)).observed
+    expect(replayed.hosts.map(({ isPod }) => isPod)).toEqual([true, true, undefined])
+  })
+
   it.each([
     ['a variable', 'PASSWORD=hunter2'],
     ['a command line', { argv: ['etcd', 'hunter2'] }],

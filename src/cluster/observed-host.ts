@@ -73,6 +73,8 @@ export interface HostObserved extends HostHistory {
   readonly destination?: HostObserved
   /** The container or static pod that runs the member, which is never changed; absent for a service. */
   readonly runBy?: string
+  /** True if `runBy` is a static pod, or its container. */
+  readonly isPod?: boolean
   /** Files and folders of another tool's layout. They are read only if a member must be set up in it. */
   readonly paths?: readonly PathFact[]
   /** The host's own addresses that the member's host name has there. They are read together with `paths`. */
@@ -194,7 +196,7 @@ export interface HostObserved extends HostHistory {
 }
 
 /** An etcd that root has set up on a host, running or not. */
-export interface EtcdCandidate extends EtcdStart, Pick<Discovery, 'owner' | 'serviceName'> {
+export interface EtcdCandidate extends EtcdStart, Pick<Discovery, 'owner' | 'serviceName' | 'isPod'> {
   /** systemd, or the kubelet, starts it at the next boot; absent if that is unknown. */
   readonly enabled?: boolean
   /** Absent if it is only known from its unit, manifest or container. */

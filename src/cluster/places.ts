@@ -169,6 +169,8 @@ export interface Discovery {
   readonly owner: string
   /** The systemd unit without `.service`; absent if systemd does not run it. */
   readonly serviceName?: string
+  /** True if the kubelet runs it. */
+  readonly isPod?: boolean
   /** Absent if it is stopped. */
   readonly process?: EtcdProcess
   /** As etcd sees it; empty if it is stopped. */

@@ -62,12 +62,20 @@ export const parseCandidates = (text: string): readonly EtcdCandidate[] => {
       ...start,
       ...(kind === 'unit'
         ? ownedByUnit(name)
-        : { owner: `the ${kind === 'manifest' ? 'static pod' : kind} ${name}` }),
+        : kind === 'manifest'
+          ? { owner: `the static pod ${name}`, isPod: true }
+          : ownedByContainer(name)),
     })),
   ]
 }
 
 const ownedByUnit = (unit: string) => ({ owner: unit, serviceName: unit.replace(/\.service$/, '') })
+
+/** The kubelet puts every pod below the cgroup `kubepods`. */
+const ownedByContainer = (name: string) => ({
+  owner: `the container ${name}`,
+  ...(name.startsWith('kubepods') && { isPod: true }),
+})
 
 /**
  * Parses a `running` row of sh/inspect/find-etcds.sh. Returns no etcd if the process exited while it was
@@ -81,7 +89,7 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
   const isService = kind === 'service'
   return [
     {
-      ...(isService ? ownedByUnit(unit) : { owner: `the container ${container}` }),
+      ...(isService ? ownedByUnit(unit) : ownedByContainer(container)),
       argv: decodeArgv(argv),
       variables: parseEtcdVariables(variables),
       folder,

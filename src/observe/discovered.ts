@@ -53,7 +53,9 @@ export const withAdoptedFacts = (
 export const withDiscoveredFacts = async (site: Site, seen: HostObserved): Promise<HostObserved> => {
   const { discovery } = site
   const host =
-    discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen
+    discovery?.owner && discovery.serviceName === undefined
+      ? { ...seen, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+      : seen
   if (typeof discovery?.toolkit !== 'object') return host
   const { programs, tls } = discovery.toolkit
   const unversioned = { sha256: '-', version: '' }

@@ -23,11 +23,19 @@ export const recordedJson = (facts: RecordedFacts): Recorded => {
 
 /** Moves the internal fields back from `replayData`. Throws if this release cannot read them. */
 export const factsOf = ({ replayData, ...shown }: Recorded): RecordedFacts => {
-  if (!replayData) return shown
+  if (!replayData) return withPodsMarked(shown)
   const { version, ...internal } = replayData
   if (version !== REPLAY_DATA_VERSION)
     throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`)
   return merged(shown, internal) as RecordedFacts
+}
+
+/** Reports of 1.1.0 and earlier have no `isPod`. Their `runBy` has a fixed beginning for a pod. */
+const withPodsMarked = (facts: RecordedFacts): RecordedFacts => {
+  const hosts = facts.observed.hosts.map((host) =>
+    /^the (?:static pod |container kubepods)/.test(host.runBy ?? '') ? { ...host, isPod: true } : host,
+  )
+  return { ...facts, observed: { ...facts.observed, hosts } }
 }
 
 /** Returns the fields of `whole` that `part` lacks, with array items by index; undefined if none. */

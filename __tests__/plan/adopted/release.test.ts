@@ -325,7 +325,7 @@ describe('an adopted cluster', () => {
   })
 
   test('has the expected wording for its refusals', async () => {
-    const pod = { runBy: 'the static pod /etc/kubernetes/manifests/etcd.yaml' }
+    const pod = { runBy: 'the static pod /etc/kubernetes/manifests/etcd.yaml', isPod: true }
     const plans = [
       planFor(three(edited), UPGRADE),
       planFor(three({}), { ...giving('service-user', 'hardening'), givenLayout: { serviceUser: 'etcd' } }),

@@ -24,8 +24,8 @@ import { hostOf } from '../state/hosts.js'
 
 const STILL_WORKS = 'health, backup and defrag still work'
 
-const describeContainerKind = (runBy: string): string =>
-  /^the (?:static pod |container kubepods)/.test(runBy)
+const describeContainerKind = (isPod = false): string =>
+  isPod
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image'
 
@@ -33,13 +33,13 @@ const describeContainerKind = (runBy: string): string =>
  * This action neither stops nor starts members in containers, so both running and stopped ones are reported.
  */
 export const containerFindings = ({ hosts }: Pick<Observed, 'hosts'>): readonly Finding[] =>
-  hosts.flatMap(({ member, runBy, process }) =>
+  hosts.flatMap(({ member, runBy, isPod, process }) =>
     runBy === undefined
       ? []
       : {
           kind: process ? 'runs-in-container' : 'container-stopped',
           about: aboutMembers(member),
-          problem: process ? `runs in ${describeContainerKind(runBy)}` : `${runBy} is stopped`,
+          problem: process ? `runs in ${describeContainerKind(isPod)}` : `${runBy} is stopped`,
           next: process
             ? `change it with the tool that set it up; ${STILL_WORKS}`
             : 'keep its data, and start it with the tool that set it up',
@@ -100,11 +100,11 @@ export const planContainers = (
   }
   const { clusterId } = cluster
   const summary = `nothing to change: ${clusterNamed(clusterId)} has ${count(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`
-  const warnings = hosts.flatMap(({ member, runBy }) =>
+  const warnings = hosts.flatMap(({ member, runBy, isPod }) =>
     runBy
       ? ofMember(
           member,
-          `etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`,
+          `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`,
         )
       : [],
   )

@@ -104,8 +104,8 @@ export const decideDiscovery = (
   given: GivenPlaces,
   files: Files,
 ): Discovery => {
-  const { owner = '', serviceName } = etcd ?? {}
-  const names = { owner, ...(serviceName !== undefined && { serviceName }) }
+  const { owner = '', serviceName, isPod } = etcd ?? {}
+  const names = { owner, ...(serviceName !== undefined && { serviceName }), ...(isPod && { isPod }) }
   if (etcd?.running === undefined) {
     const toolkit = etcd ? `${owner} is stopped` : 'its host has no etcd of this cluster'
     return { ...names, dataDir: '', pems: { certificate: '', ca: '' }, toolkit }
