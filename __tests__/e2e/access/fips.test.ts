@@ -67,8 +67,9 @@ test.each([
       'ssh-known-hosts': knownHosts,
     }
     const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)
-    const { stdout } = await call(process.execPath, [BUNDLE, 'init', ...words], options)
-    await call('sh', ['-ec', stdout.match(/^ {5}(?!gh )\S.*/gm)!.join('\n')], options)
+    await call(process.execPath, [BUNDLE, 'init', ...words], options)
+    const steps = await readFile(join(keys, 'setup-production.txt'), 'utf8')
+    await call('sh', ['-ec', steps.match(/^ {5}(?!gh )\S.*/gm)!.join('\n')], options)
     expect(await readFile(join(keys, 'etcd-deploy.pub'), 'utf8')).toMatch(new RegExp(`^${type} `))
     const result = await plan(host, { 'ssh-private-key': await readFile(join(keys, 'etcd-deploy'), 'utf8') })
     expect(result.exitCode, shownLog(result)).toBe(0)
