@@ -26,6 +26,10 @@ export interface Timing {
 /** The latency of writes through one endpoint, in milliseconds. */
 export interface CommitLatency {
   readonly endpoint: string
+  /** How the writes were sent. */
+  readonly method?: 'gateway' | 'etcdctl'
+  /** Why the gateway was not used; empty if it was. */
+  readonly reason?: string
   readonly p50: number
   readonly p99: number
   readonly max: number
@@ -63,6 +67,15 @@ export interface SnapshotTaken {
   readonly sha256: string
   /** A 64-bit number as decimal text. */
   readonly revision: string
+  /** Bytes. This field and the next four are absent if the snapshot went straight to the runner. */
+  readonly size?: number
+  /** The hash of its keys, in hexadecimal. */
+  readonly hash?: string
+  readonly totalKeys?: number
+  /** The paths of the older snapshots that were deleted. */
+  readonly deleted?: readonly string[]
+  /** The revision at which a test restore matched the member; absent if there was no test restore. */
+  readonly proven?: string | undefined
   /** The path of the copy on the runner, if there is one. */
   readonly copy?: string
   /** The members that had the same data as `member`. */

@@ -82,7 +82,7 @@ export const PUBLISHED_FIELDS = {
   WriteGap: 'longestMs during:MemberPhase failed limitMs turns:TurnGap',
   MemberPhase: 'member phase',
   TurnGap: 'name ms',
-  SnapshotTaken: 'path member sha256 revision copy comparedWith unchecked',
+  SnapshotTaken: 'path member sha256 revision size hash totalKeys deleted proven copy comparedWith unchecked',
   SnapshotListing: 'found:StoredSnapshot hosts hostsRead',
   StoredSnapshot: `name member path clusterId revision time size release sha256 proven compared takenBy
     keep:KeepGiven inUse complete`,
@@ -91,7 +91,7 @@ export const PUBLISHED_FIELDS = {
   ChosenSnapshot: `name member path sha256 size hasHash minor release clusterId revision time isOldData
     isBigEndian`,
   PrefixDifference: 'prefix onlyInCluster onlyInSnapshot changed',
-  CommitLatency: 'endpoint p50 p99 max isUpperBound',
+  CommitLatency: 'endpoint method reason p50 p99 max isUpperBound',
   Timing: 'label from ms ok',
   ...RECORDED_FIELDS,
 }

@@ -7,6 +7,7 @@ import { run } from '../../../lab/runner.js'
 import { variableOf } from '../../../src/inputs/table.js'
 import { longUnless } from '../../long.js'
 import { asGitlab, bySourcing, type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
+import { fieldsIn } from '../support/json-fields.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 import { olderAction, RELEASED, releasedSince } from '../support/older-action.js'
 import { expectReplayable } from '../support/replay.js'
@@ -98,13 +99,6 @@ const outcome = ({ exitCode, outputs }: Result, names: readonly string[]) => ({
 
 /** The first 40 digits of a digest identify the work. The others differ between releases. */
 const workOf = ({ outputs }: Result): string => (outputs['plan-digest'] ?? '').slice(0, 40)
-
-/** Lists the path of every field in a JSON value. */
-const fieldsIn = (value: unknown, path = ''): string[] => {
-  if (Array.isArray(value)) return value.flatMap((item) => fieldsIn(item, `${path}[]`))
-  if (typeof value !== 'object' || value === null) return [path]
-  return Object.entries(value).flatMap(([name, inner]) => fieldsIn(inner, `${path}.${name}`))
-}
 
 /** Before 2ecca42e, a new cluster's peer port was open to clients. Only equal units give equal digests. */
 const OPEN_PEER_PORT = { 'etcd-args': '--peer-cert-allowed-cn=' }
