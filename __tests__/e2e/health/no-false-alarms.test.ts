@@ -47,10 +47,9 @@ describe('a healthy cluster with a writer, a watch and a lease', { tags: ['long'
       const urls = addresses.map((address) => `https://${address}:2379`)
       const clients = await startStreamingClients(urls, client)
       onTestFinished(clients.stop)
-      for (let number = 0; number < 100; number++) {
-        const { mode, result, findings } = await check(MODES[number % MODES.length]!)
-        expect.soft([result.exitCode, findings], `check ${number} with ${mode}`).toEqual([0, []])
-      }
+      for (let round = 0; round < 100 / MODES.length; round++)
+        for (const { mode, result, findings } of await Promise.all(MODES.map((one) => check(one))))
+          expect.soft([result.exitCode, findings], `${mode} in round ${round}`).toEqual([0, []])
       await clients.expectUndisturbed()
     }),
   ),
