@@ -66,4 +66,13 @@ test('the Prometheus metrics that health writes in every mode fire and clear the
   await expectState([...inBothJobs('EtcdCheckStopped'), ...inBothJobs('EtcdReadsSlow', cluster.name(1))], 3)
   await publish(healthy)
   await expectState([], 3)
+
+  // Reads that take seconds are always upper bounds.
+  await publish(
+    healthy
+      .replace(/^(etcd_deploy_read_latency_seconds\S+) .*/gm, '$1 0.7')
+      .replace(/^(etcd_deploy_read_latency_seconds\S+) .*/m, '$1 1.1')
+      .replace(/^(etcd_deploy_read_latency_is_upper_bound\S+) .*/gm, '$1 1'),
+  )
+  await expectState(inBothJobs('EtcdReadsSlow', cluster.name(1)), 3)
 })

@@ -132,7 +132,7 @@ const adviceOnSlowDisks = (
   if (ill.some(({ health }) => health.down))
     return `check the disk of ${ill.map(({ name }) => name).join(', ')} for errors (dmesg), for throttling and for other writers (iostat -x 1); etcd recovers by itself once its syncs are fast again`
   const cure =
-    'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true'
+    'stop what else writes to that disk, or deploy with wal-dir or data-dir on a faster one and move-data: true; if iostat -x 1 shows a fast disk, etcd lacks CPU time, which also delays its syncs'
   const leader = ill.find(({ signal }) => signal.role === 'leader')
   if (leader === undefined) return cure
   const fast = members.find((one) => one.signal.role === 'follower' && !slowDiskEvidence(one, input))
