@@ -133,6 +133,23 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     ).toEqual(kinds)
   })
 
+  it.for([
+    ['/bin/etcd --name=a --data-dir /d', 'ETCD_NAME=b "ETCD_DATA_DIR=/a b"', ['ETCD_NAME', 'ETCD_DATA_DIR']],
+    ['/bin/etcd --initial-cluster-state=new', 'ETCD_INITIAL_CLUSTER=a ETCD_STATE=b', []],
+    ['/bin/etcd --name=a --config-file=/c', 'ETCD_NAME=b', []],
+    ['/bin/docker run --name a etcd', 'ETCD_NAME=b', []],
+  ] as const)(
+    'list the variables that repeat a flag of "%s"',
+    async ([command, variables, shadowed], context) => {
+      const { read, unit } = await holder(context)
+      unit(
+        `ExecStart={ path=${command.split(' ')[0]} ; argv[]=${command} ; pid=0 }`,
+        `Environment=${variables}`,
+      )
+      expect((await read()).boot).toMatchObject(ok({ shadowed }))
+    },
+  )
+
   it('ignore a file that is only missing for a moment', async (context) => {
     const { read, shell, stub } = await holder(context)
     shell(`mv ${DB} away`)

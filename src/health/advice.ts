@@ -78,19 +78,23 @@ export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: run
 export const CUT_OFF_ADVICE =
   'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
 
+/** `endpoints` are all that were checked, because a healthy one rules out some causes. */
+type Surroundings = AdviceContext & Pick<HealthVerdict, 'endpoints'>
+
 const NO_LEADER_ADVICE =
   'check that a majority of the members is running, and that they reach each other on the peer port'
 
 /** Nobody can read the journal of a host that is off, so such hosts get different advice. */
 export const adviceOnDownMembers = (
   problems: readonly HealthProblem[],
-  askedFrom: AdviceContext['askedFrom'],
+  { askedFrom, endpoints }: Surroundings,
 ): NextStep => {
   const down = problems.filter(({ kind }) => kind === 'down')
   if (down.length > 0 && down.every(({ symptom }) => symptom === 'slow-login')) return SLOW_LOGIN_STEP
   const leaderless = problems.filter(({ symptom }) => symptom === 'no-leader')
   // A member that reports this is running, so its service is not the problem.
-  if (down.length > 0 && leaderless.length >= down.length) return { next: NO_LEADER_ADVICE }
+  if (down.length > 0 && leaderless.length >= down.length)
+    return { next: endpoints.some(({ isLeader }) => isLeader) ? CUT_OFF_ADVICE : NO_LEADER_ADVICE }
   const areOff = down.map(({ symptom }) => symptom === 'host-unreachable')
   const onJournals = 'check systemctl status and journalctl of the'
   if (askedFrom === 'runner')
@@ -102,10 +106,12 @@ export const adviceOnDownMembers = (
   return { next: areOff.includes(false) ? `${onHosts}; ${onJournals} other members named here` : onHosts }
 }
 
-export const adviceOnTls = (askedFrom: AdviceContext['askedFrom']): string =>
-  askedFrom === 'runner'
-    ? 'check that ca-cert, client-cert and client-key belong to this cluster'
-    : 'check the certificates in ca-dir of the members named here'
+export const adviceOnTls = ({ askedFrom, endpoints }: Surroundings): string => {
+  if (askedFrom === 'hosts') return 'check the certificates in ca-dir of the members named here'
+  return endpoints.some(({ healthy }) => healthy)
+    ? 'TLS works with other endpoints, so check the certificate, key and CA of the members named here, and whether etcd can read those files'
+    : 'check that ca-cert, client-cert and client-key belong to this cluster'
+}
 
 /** Advises `diagnose` for a slow disk or network. `around` puts that clause into a longer sentence. */
 export const diagnoseSlowness = (around = (clause: string): string => clause): HealthStep => ({
@@ -135,8 +141,9 @@ export const healthNextStep = (verdict: HealthVerdict, { askedFrom }: AdviceCont
   if (onLogin !== undefined) return onLogin
   const onRootCauses = rootCauseAdvice(verdict)
   if (onRootCauses.next !== '') return onRootCauses
-  if (hasProblem('tls')) return { next: adviceOnTls(askedFrom) }
-  if (hasProblem('down')) return adviceOnDownMembers(verdict.problems, askedFrom)
+  const surroundings = { askedFrom, endpoints: verdict.endpoints }
+  if (hasProblem('tls')) return { next: adviceOnTls(surroundings) }
+  if (hasProblem('down')) return adviceOnDownMembers(verdict.problems, surroundings)
   const alarm = ['CORRUPT', 'NOSPACE'].find((name) => alarms.includes(name))
   if (alarm !== undefined) return alarmStep(alarm)
   const steps = verdict.findings.filter(({ severity, next }) => severity === 'error' && next !== '')
@@ -149,7 +156,8 @@ export const healthAdvice = (verdict: HealthVerdict, context: AdviceContext): st
 /** Warns of each alarm. The advice on how to clear it is long, so a run gives it once. */
 export const alarmWarnings = (verdict: HealthVerdict, lastAdvice: string): readonly string[] =>
   raisedAlarms(verdict).map((raised, _, all) => {
-    const advice = alarmAdvice(raised.alarm)
+    const cause = verdict.findings.find(({ alarm, isRootCause }) => alarm === raised.alarm && isRootCause)
+    const advice = cause?.next ?? alarmAdvice(raised.alarm)
     const isNew = advice !== lastAdvice && raised === all.find(({ alarm }) => alarm === raised.alarm)
     return `${raised.by} has raised ${describeAlarm(raised)}${isNew ? `; ${advice}` : ''}`
   })

@@ -309,7 +309,7 @@ export const findCauses = (
     roots.some(({ kind, members }) => kind === 'member-down' && members.includes(name))
   const merged = [
     ...outageCauses(examination, found, isNamed).map((cause) => withStepOfRootCause(cause, health)),
-    ...fullCauses(examination, found),
+    ...(roots.some(({ kind }) => kind === 'database-full') ? [] : fullCauses(examination, found)),
   ]
   const isMerged = ({ kind, members }: Cause): boolean =>
     kind === 'member-down' || kind === 'no-leader'

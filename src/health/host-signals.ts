@@ -46,12 +46,21 @@ export interface DiskSignals {
   readonly freeInodes: number
 }
 
+interface ForeignPath {
+  readonly path: string
+  readonly uid: number
+}
+
 export interface BootSignals {
   readonly service: ServiceSignals
   /** The unit, binary, config and TLS files that no longer exist. */
   readonly missing: readonly string[]
   /** The data directories that etcd, which runs as `uid`, cannot write to because another user owns them. */
-  readonly foreign: readonly { readonly path: string; readonly uid: number }[]
+  readonly foreign: readonly ForeignPath[]
+  /** The TLS and config files that it cannot read for that reason. */
+  readonly unreadable: readonly ForeignPath[]
+  /** The variables in the unit's `Environment` whose flag is in `ExecStart` too. */
+  readonly shadowed: readonly string[]
 }
 
 export interface HostSignals {

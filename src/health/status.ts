@@ -5,7 +5,7 @@ import { isLockedOut, type MemberListed } from '../cluster/status/answers.js'
 import { hasServedRead, latencyOverhead } from './latency.js'
 import { isUnasked } from './metrics-port.js'
 import type { SignalSource } from './signals.js'
-import type { EndpointHealth, HealthVerdict } from './verdict.js'
+import { type EndpointHealth, type HealthVerdict, isStray } from './verdict.js'
 
 /** The default of `renew-before`: with fewer days left on a certificate, a deploy is due. */
 export const RENEWAL_DUE_DAYS = 30
@@ -81,7 +81,10 @@ export const clusterStatus = (verdict: HealthVerdict, readings: Readings): Clust
     from: readings.from,
     clusterId: verdict.clusterId || null,
     members: [
-      ...verdict.endpoints.map((seen, index) => checkedMember(seen, listed[index], readings)),
+      ...verdict.endpoints.map((seen, index) => ({
+        ...checkedMember(seen, listed[index], readings),
+        ...(isStray(verdict, seen) && { health: 'failing' as const }),
+      })),
       ...verdict.members.filter((one) => !listed.includes(one)).map((one) => uncheckedMember(one, verdict)),
     ],
     snapshots: readings.snapshots ?? null,

@@ -110,6 +110,12 @@ export interface HealthVerdict extends ReportedState, RulesVerdict {
   readonly waitedMs?: number
 }
 
+/** Checks whether an endpoint serves a cluster other than that of the majority. It may still be `healthy`. */
+export const isStray = ({ findings }: HealthVerdict, { name, endpoint }: EndpointHealth): boolean =>
+  findings.some(
+    ({ kind, members }) => kind === 'cluster' && (members.includes(name) || members.includes(endpoint)),
+  )
+
 export const reportedVerdict = (verdict: HealthVerdict): HealthVerdict => ({
   ...verdict,
   findings: verdict.findings.map(withoutUnreportedFields),

@@ -1,7 +1,7 @@
 /** Renders a health check in the Prometheus text format. docs/prometheus.md describes the metrics. */
 import { isHealthCheck, judgesHealth, operationAndMode } from '../cluster/operations.js'
 import { hasServedRead, latencyOverhead } from '../health/latency.js'
-import type { EndpointHealth } from '../health/verdict.js'
+import { type EndpointHealth, isStray } from '../health/verdict.js'
 import type { CommitLatency, Outcome } from './outcome.js'
 
 const UNNAMED_CLUSTER = 'default'
@@ -9,8 +9,8 @@ const UNNAMED_CLUSTER = 'default'
 interface MemberSample {
   readonly labels: { readonly member: string; readonly endpoint: string }
   /** Absent if the run reached no verdict. */
-  readonly health?: EndpointHealth
-  /** The same, if the member served a read that was timed. */
+  readonly isHealthy?: boolean
+  /** Absent unless the member served a read that was timed. */
   readonly read?: (EndpointHealth & { readonly latencyMs: number }) | undefined
   readonly commit?: CommitLatency | undefined
 }
@@ -38,7 +38,7 @@ const CLUSTER_GAUGES: readonly Gauge<Outcome>[] = [
 
 /** An upper bound is marked by a gauge, because a label would start another series with each change. */
 const MEMBER_GAUGES: readonly Gauge<MemberSample>[] = [
-  ['member_healthy', 'Whether the member was found healthy.', ({ health }) => health?.healthy ?? false],
+  ['member_healthy', 'Whether the member was found healthy.', ({ isHealthy = false }) => isHealthy],
   ['read_latency_seconds', 'Time of a linearizable read.', ({ read }) => seconds(read?.latencyMs)],
   [
     'read_latency_max_seconds',
@@ -89,7 +89,7 @@ const memberSamples = (outcome: Outcome): readonly MemberSample[] => {
     const { latencyMs } = health
     return {
       labels: { member: member ?? '', endpoint },
-      health,
+      isHealthy: health.healthy && !isStray(verdict, health),
       read: latencyMs !== undefined && hasServedRead(health) ? { ...health, latencyMs } : undefined,
       commit: commitLatencies.find((commit) => commit.endpoint === endpoint),
     }

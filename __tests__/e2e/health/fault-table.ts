@@ -205,6 +205,30 @@ export const MISTAKES = {
     endpoints: { errors: ['tls'] },
     sideEffects: ['peer-link'],
   },
+  unreadableKey: {
+    title: "Only root can read a member's key",
+    root: { errors: ['tls'], warnings: ['boot'] },
+    withoutRoot: { unchecked: ['boot'] },
+    endpoints: { errors: ['tls'] },
+    sideEffects: ['peer-link'],
+  },
+  shadowedFlag: { title: 'A variable repeats a flag', ...onlyRoot('warnings', 'boot') },
+  loopbackUrl: {
+    title: 'A member advertises only a loopback URL',
+    ...everywhere({ warnings: ['settings'] }),
+    withoutRoot: { unchecked: ['settings'] },
+  },
+  smallQuota: {
+    title: 'One member has a smaller quota, and exceeds it',
+    ...everywhere({ errors: ['alarm'] }),
+    sideEffects: ['free-pages', 'large-prefix'],
+  },
+  strayCluster: {
+    title: 'A wiped member has started a cluster of its own',
+    ...everywhere({ errors: ['cluster'] }),
+    withoutRoot: { errors: ['leader'] },
+    sideEffects: ['members', 'peer-link'],
+  },
 } satisfies Record<string, Fault>
 
 export const ALL_FAULTS: readonly Fault[] = [

@@ -1,10 +1,16 @@
 import { readFile, writeFile } from 'node:fs/promises'
 import { expect } from 'vitest'
+import { askOnce, base64 } from '../support/member-gateway.js'
 import { SETTLE, testFaults } from './fault-suite.js'
 import { MISTAKES } from './fault-table.js'
 import { addDropIn, REMOVE_DROP_IN } from './unit-faults.js'
 
 const SNAP = '/var/lib/etcd/member/snap'
+const KEY = '/etc/kubernetes/ssl/etcd-key.pem'
+const UNIT = '/etc/systemd/system/etcd.service'
+
+const restartWith = (flag: string, value: string): string =>
+  `sed -i -E 's#--${flag}=[^ "]+#--${flag}=${value}#' ${UNIT}; systemctl daemon-reload; systemctl restart etcd`
 
 testFaults(MISTAKES, {
   forcedStart: async ({ lab, hosts, onAll }) => {
@@ -87,5 +93,52 @@ testFaults(MISTAKES, {
     for (const file of ['etcd.pem', 'etcd-key.pem'])
       await writeFile(path(follower, file), await readFile(path(leader, file)))
     return { says: /not valid for its address.*deploy/, fix: () => operate('deploy') }
+  },
+
+  unreadableKey: async ({ onFollower }) => {
+    await onFollower(`chown root ${KEY}; chmod 600 ${KEY}`)
+    return { says: /owns \S+etcd-key.pem.*chown \d+/, fix: () => onFollower(`chown etcd ${KEY}`) }
+  },
+
+  shadowedFlag: async ({ onFollower }) => {
+    await onFollower(addDropIn('Environment=ETCD_NAME=other ETCD_LOG_OUTPUTS=stderr'))
+    return { says: /^(?!.*LOG_OUTPUTS).*both ETCD_NAME and its flag/, fix: () => onFollower(REMOVE_DROP_IN) }
+  },
+
+  loopbackUrl: async ({ onFollower, operate }) => {
+    await onFollower(restartWith('advertise-client-urls', 'https://127.0.0.1:2379'))
+    return { says: /advertises only https:..127.*deploy/, fix: () => operate('deploy') }
+  },
+
+  smallQuota: async ({ onFollower, addresses, follower, client, etcdctl, operate }) => {
+    const put = (key: string) =>
+      askOnce(addresses[follower - 1]!, client, '/v3/kv/put', {
+        key: base64(key),
+        value: base64('x'.repeat(600_000)),
+      })
+    for (const key of ['/a', '/b', '/c']) await put(key)
+    await onFollower(restartWith('quota-backend-bytes', '1048576'))
+    await expect(put('/d')).rejects.toThrow('database space exceeded')
+    return {
+      hosts: 'any',
+      says: /^(?!.*recover-space).*1(\.0)? MiB on.*alarm disarm.*--quota-backend-bytes=8589934592/s,
+      fix: async () => {
+        await etcdctl('alarm disarm')
+        await operate('deploy', { 'etcd-args': '--quota-backend-bytes=8589934592' })
+        await put('/d')
+      },
+    }
+  },
+
+  strayCluster: async ({ onFollower, name, follower, addresses, operate }) => {
+    await onFollower(`systemctl stop etcd; rm -r /var/lib/etcd/member
+      sed -i -e s/state=existing/state=new/ -e /^AssertPath/d ${UNIT}
+      ${restartWith('initial-cluster', `${name(follower)}=https://${addresses[follower - 1]}:2380`)}`)
+    return {
+      hosts: 'any',
+      says: new RegExp(`^(?!.*firewall).*if ${name(follower)} should be.*move its data directory aside`, 's'),
+      fix: () =>
+        onFollower('systemctl stop etcd; mv /var/lib/etcd /var/lib/etcd.stray').then(() => operate('deploy')),
+    }
   },
 })

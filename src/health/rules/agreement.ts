@@ -1,5 +1,6 @@
 import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
+import { runOf } from '../../failure.js'
 import { CUT_OFF_ADVICE, diagnoseSlowness } from '../advice.js'
 import { type HealthFinding, memberCause } from '../finding.js'
 import { clusterErrors, clusterRule, gapIfSilent, NOT_AT_METRICS_PORT, type RuleInput } from '../rule.js'
@@ -19,16 +20,33 @@ export const ONE_CLUSTER = clusterRule({
   evaluate: (actual, input) => {
     const expected = input.expected.clusterId
     const split = clusterSplit(input)
-    const isWrong = expected !== '' && actual !== expected
-    return clusterErrors(
-      'cluster',
-      [
-        ...split,
-        ...(isWrong ? [`this is cluster ${actual || 'unclear'}, expected cluster ${expected}`] : []),
-      ],
-      { next: 'list the members of one cluster, and check expect-cluster-id' },
-    )
+    const ids = input.answers?.endpoints.map((from) => whoAnswered(from)?.clusterId) ?? []
+    const isWrong = expected !== '' && actual !== expected && !ids.includes(expected)
+    const wrong = actual
+      ? `this is cluster ${actual}, expected cluster ${expected}`
+      : `no endpoint reports the expected cluster ${expected}`
+    const strays = strayMembers(ids, input)
+    return clusterErrors('cluster', [...split, ...(isWrong ? [wrong] : [])], {
+      next: 'list the members of one cluster, and check expect-cluster-id',
+    }).map((error) => (strays.length === 0 ? error : { ...error, ...blameOnStrays(strays, input) }))
   },
+})
+
+/** Returns the members outside the cluster of the majority, unless `expect-cluster-id` names another one. */
+const strayMembers = (
+  ids: readonly (string | undefined)[],
+  { members, expected }: RuleInput,
+): readonly string[] => {
+  const main = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2)
+  if (!main || ![main, ''].includes(expected.clusterId)) return []
+  return members.flatMap(({ name }, index) => (ids[index] && ids[index] !== main ? name : []))
+}
+
+const blameOnStrays = (members: readonly string[], { from }: RuleInput): Partial<HealthFinding> => ({
+  members,
+  next: `if ${members.join(', ')} should be in another cluster, correct ${from === 'endpoints' ? 'endpoints' : 'hosts'}; otherwise stop etcd there, and move its data directory aside, which holds what clients wrote there; the plan operation then shows how a deploy adds it to this cluster again`,
+  nextRun: runOf('plan'),
+  explains: { kinds: ['members', 'peer-link'], members: [] },
 })
 
 export const ONE_LEADER = clusterRule({

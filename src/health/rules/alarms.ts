@@ -1,8 +1,12 @@
 import { shell } from '../../advised-command.js'
+import { settingFlags } from '../../cluster/member-sentence.js'
+import { shortSize } from '../../cluster/sizes.js'
 import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
+import type { HealthFinding } from '../finding.js'
 import { clusterRule, gapIfSilent, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal, type Signal } from '../signal.js'
+import { smallQuotas } from './database.js'
 
 const alarmsSignal = (input: RuleInput): Signal<readonly AlarmEntry[]> => {
   const { answers, ports = [], state } = input
@@ -20,22 +24,38 @@ export const NO_ALARM = clusterRule({
   title: 'No alarm is raised',
   subject: 'alarms',
   signal: alarmsSignal,
-  evaluate: (alarms, { state, members }) =>
+  evaluate: (alarms, input) =>
     alarms.map((entry) => ({
       kind: 'alarm',
       severity: 'error',
-      members: members.flatMap(({ name, health }) =>
+      members: input.members.flatMap(({ name, health }) =>
         entry.memberId !== '' && health.memberId === entry.memberId ? name : [],
       ),
-      cause: `${describeAlarmRaiser(entry, state.members)} has raised ${describeAlarm(entry)}`,
+      cause: `${describeAlarmRaiser(entry, input.state.members)} has raised ${describeAlarm(entry)}`,
       alarm: entry.alarm,
       ...alarmStep(entry.alarm),
       ...(entry.alarm === 'NOSPACE' &&
-        isOfRemovedMember(entry, state.members) && {
+        isOfRemovedMember(entry, input.state.members) && {
           next: `if the remaining databases are below their quota, run ${shell`etcdctl alarm disarm`}; otherwise ${alarmAdvice(entry.alarm)}`,
         }),
+      ...(entry.alarm === 'NOSPACE' && blameOnSmallQuota(input)),
     })),
 })
+
+/** The usual advice would delete the history, and might still not free enough for the small quota. */
+const blameOnSmallQuota = (input: RuleInput): Partial<HealthFinding> => {
+  const { small, largest } = smallQuotas(input)
+  if (small.length === 0) return {}
+  return {
+    evidence: `the quota is ${small.map(({ name, quota }) => `${shortSize(quota)} on ${name}`).join(', ')}, but ${shortSize(largest)} on another member`,
+    next: settingFlags(
+      ['quota-backend-bytes'],
+      `give every member the same quota, which deletes nothing: stop the clients that write, run ${shell`etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
+    ),
+    nextRun: null,
+    explains: { kinds: ['free-pages'], members: [] },
+  }
+}
 
 /** etcd keeps an alarm when its member is removed. An empty list was not read. */
 const isOfRemovedMember = ({ memberId }: AlarmEntry, listed: readonly MemberListed[]): boolean =>

@@ -36,6 +36,17 @@ const sizeAndQuota = (
   return member.metrics?.ok === false ? member.metrics : undefined
 }
 
+/** Returns the members that are full only because their quota is below the largest one in the cluster. */
+export const smallQuotas = (input: RuleInput) => {
+  const all = input.members.flatMap((member) => {
+    const sizes = sizeAndQuota(member, input)
+    return sizes?.ok ? { name: member.name, ...sizes.value } : []
+  })
+  const largest = Math.max(...all.map(({ quota }) => quota))
+  const fits = !all.some(({ dbSize }) => isNearQuota(dbSize, largest))
+  return { largest, small: fits ? all.filter(({ dbSize, quota }) => isNearQuota(dbSize, quota)) : [] }
+}
+
 const hasSpaceAlarm = ({ state }: RuleInput): boolean =>
   state.alarms?.some(({ alarm }) => alarm === 'NOSPACE') === true
 

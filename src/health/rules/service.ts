@@ -116,13 +116,21 @@ export const STARTS_AT_BOOT = memberRule({
   subject: 'start at boot',
   signal: (member) => hostSignal(member, 'boot'),
   evaluate: (members) =>
-    members.flatMap(({ name, signal: { service, missing, foreign } }) => {
+    members.flatMap(({ name, health, signal: { service, missing, foreign, unreadable, shadowed } }) => {
       // The rule `stopped` already reports a missing or masked unit that is not running.
       if (['not-found', 'masked'].includes(service.loadState) && service.mainPid === 0) return []
       const obstacles = [
         ...unitObstacles(name, service),
         ...fileObstacles(name, missing),
         ...ownerObstacles(name, foreign),
+        ...unreadable.map(({ path, uid }): BootObstacle => [
+          `another user owns ${path}, so etcd cannot read it`,
+          `run ${shell`chown ${uid} ${path}`} on ${name}`,
+        ]),
+        ...shadowed.map((variable): BootObstacle => [
+          `it sets both ${variable} and its flag, which etcd refuses`,
+          `remove one of them from the files that ${shell`systemctl cat ${service.name}`} shows on ${name}, and run ${shell`systemctl daemon-reload`} there`,
+        ]),
       ]
       if (obstacles.length === 0) return []
       return {
@@ -133,6 +141,12 @@ export const STARTS_AT_BOOT = memberRule({
         next: obstacles.map(([, next]) => next).join('; '),
         // Running again could restart a member that would not come back.
         nextRun: null,
+        // etcd reads its certificate and key at each handshake (client/pkg/transport/listener.go).
+        ...(health.down &&
+          unreadable.length > 0 && {
+            cause: `etcd on ${name} has lost access to its files`,
+            explains: { kinds: ['tls', 'peer-link'] },
+          }),
       }
     }),
 })

@@ -1,4 +1,5 @@
 import {
+  type ClusterAnswers,
   type EndpointAnswers,
   type AlarmEntry,
   authenticationRefusal,
@@ -29,7 +30,7 @@ export const SERVING = clusterRule({
       return clusterErrors('endpoints', ['there is no endpoint to check'], { next: 'set hosts or endpoints' })
     return members.flatMap(({ name, health }, index) =>
       (answers
-        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [])
+        ? answerProblems(answers.endpoints[index]!, state.alarms ?? [], areAllRejected(answers))
         : selfCheckProblems(health, ports![index]!, ports!)
       ).map((problem) => withAdvice(problem, [name], input)),
     )
@@ -54,7 +55,7 @@ export const READABLE = clusterRule({
   evaluate: ({ members, alarms }, input) =>
     Object.entries({ 'the member list': members, 'the alarms': alarms }).flatMap(([what, answer]) => {
       if (answer.ok) return []
-      const kind = problemKindOfError(answer.reason, 'unread')
+      const kind = problemKindOfError(answer.reason, 'unread', false)
       return withAdvice({ kind, text: `${what} could not be read: ${answer.reason}` }, [], input)
     }),
 })
@@ -62,22 +63,25 @@ export const READABLE = clusterRule({
 const withAdvice = (
   { text, ...problem }: HealthProblem,
   members: readonly string[],
-  { from }: RuleInput,
+  input: RuleInput,
 ): HealthFinding => ({
   ...problem,
   severity: 'error',
   members,
   cause: text,
-  ...(stepOnAuthenticationError(text) ?? adviceOnFailedQuery({ ...problem, text }, from)),
+  ...(stepOnAuthenticationError(text) ?? adviceOnFailedQuery({ ...problem, text }, input)),
 })
 
-const adviceOnFailedQuery = (problem: HealthProblem, from: RuleInput['from']): HealthStep => {
-  const askedFrom = from === 'endpoints' ? 'runner' : 'hosts'
-  if (problem.kind === 'tls') return { next: adviceOnTls(askedFrom) }
+const adviceOnFailedQuery = (problem: HealthProblem, { from, state }: RuleInput): HealthStep => {
+  const surroundings = {
+    askedFrom: from === 'endpoints' ? 'runner' : 'hosts',
+    endpoints: state.endpoints,
+  } as const
+  if (problem.kind === 'tls') return { next: adviceOnTls(surroundings) }
   if (problem.symptom === 'slow-login') return SLOW_LOGIN_STEP
   if (problem.text.endsWith(NO_FORWARDING)) return { next: 'let the login forward to the metrics port' }
   return problem.kind === 'down' || problem.symptom === 'host-unreachable'
-    ? adviceOnDownMembers([{ ...problem, kind: 'down' }], askedFrom)
+    ? adviceOnDownMembers([{ ...problem, kind: 'down' }], surroundings)
     : diagnoseSlowness((clause) => `check the load on the hosts, and run again; ${clause}`)
 }
 
@@ -121,6 +125,7 @@ const uncheckedAtMetricsPorts = (ports: readonly MetricsAnswers[]): readonly Unc
 const answerProblems = (
   answers: EndpointAnswers,
   alarms: readonly AlarmEntry[],
+  isResetTls: boolean,
 ): readonly HealthProblem[] => {
   const { health } = answers
   const status = answers.identity ?? answers.status
@@ -141,7 +146,7 @@ const answerProblems = (
       ? []
       : [
           {
-            kind: problemKindOfError(message, 'down'),
+            kind: problemKindOfError(message, 'down', isResetTls),
             ...textAbout(
               answers,
               `${isLockedOut(message) ? 'refuses the login' : 'is unhealthy'}: ${message}`,
@@ -155,7 +160,7 @@ const answerProblems = (
   const reason = isSlow ? `${SLOW_LOGIN}, so it ` : ''
   return [
     {
-      kind: problemKindOfError(status.reason, 'status'),
+      kind: problemKindOfError(status.reason, 'status', isResetTls),
       ...textAbout(answers, `${reason}did not return its status: ${status.reason}`),
       ...(isSlow && { symptom: 'slow-login' }),
     },
@@ -177,10 +182,23 @@ const isStatusLoginSlow = (reason: string): boolean =>
   reason === DEADLINE_EXCEEDED ||
   (reason.includes('failed to getToken') && reason.includes(DEADLINE_EXCEEDED))
 
-/** TLS errors of Go (crypto/tls, crypto/x509), and the kernel's error when etcd aborts a handshake. */
-const TLS_ERROR = /(?:tls|x509): |connection reset by peer/
+/** TLS errors of Go (crypto/tls, crypto/x509). */
+const TLS_ERROR = /(?:tls|x509): /
 
-export const problemKindOfError = (message: string, otherwise: HealthKind): HealthKind => {
+/** The kernel's error when etcd aborts a handshake, but also when etcd crashes. */
+const CONNECTION_RESET = 'connection reset by peer'
+
+/** A client certificate that is wrong for the cluster fails at every endpoint. */
+const areAllRejected = ({ endpoints }: ClusterAnswers): boolean =>
+  endpoints.every(
+    ({ health }) =>
+      problemKindOfError(
+        health.ok ? `${health.value.error} ${health.value.cause}` : health.reason,
+        'down',
+      ) === 'tls',
+  )
+
+export const problemKindOfError = (message: string, otherwise: HealthKind, isResetTls = true): HealthKind => {
   if (authenticationRefusal(message) !== undefined) return 'authentication'
-  return TLS_ERROR.test(message) ? 'tls' : otherwise
+  return TLS_ERROR.test(message) || (isResetTls && message.includes(CONNECTION_RESET)) ? 'tls' : otherwise
 }

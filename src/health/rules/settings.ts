@@ -1,4 +1,6 @@
+import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { groupBy } from '../../cluster/group-by.js'
+import { bareHost, urlHostname } from '../../cluster/member.js'
 import type { HealthFinding } from '../finding.js'
 import { clusterRule, type HealthRule, memberRule } from '../rule.js'
 import { knownSignal } from '../signal.js'
@@ -16,6 +18,32 @@ export const SAFE_SETTINGS: HealthRule = memberRule({
       const names = group.map(({ name }) => name)
       return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' }
     }),
+})
+
+const isLoopbackUrl = (url: string): boolean => isLoopbackAddress(bareHost(urlHostname(url)))
+
+/** Loopback is right for a member that serves only its own host, which the check then reaches there too. */
+export const ADVERTISES_OWN_ADDRESS = clusterRule({
+  kind: 'settings',
+  title: 'Every member advertises a URL that other hosts can use',
+  subject: 'the advertised client URLs',
+  signal: ({ members, state }) => {
+    const hidden = members.flatMap(({ name, health: { memberId, endpoint } }) => {
+      const urls = state.members.find(({ id }) => id === memberId)?.clientUrls ?? []
+      return urls.length > 0 && urls.every(isLoopbackUrl) && !isLoopbackUrl(endpoint)
+        ? { name, endpoint, urls }
+        : []
+    })
+    return hidden.length > 0 ? knownSignal(hidden) : undefined
+  },
+  evaluate: (hidden) =>
+    hidden.map(({ name, endpoint, urls }) => ({
+      kind: 'settings',
+      severity: 'warning',
+      members: [name],
+      cause: `${name} advertises only ${urls.join(', ')}, so clients on other hosts that use the member list cannot reach it`,
+      next: `set its --advertise-client-urls to an address that they reach, such as ${endpoint}; the deploy operation corrects a unit that it has written`,
+    })),
 })
 
 /** Listeners that are not advertised go unnoticed. */

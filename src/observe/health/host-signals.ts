@@ -6,6 +6,7 @@ import type { TurnMarker } from '../../cluster/roll/turn.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import {
+  type BootSignals,
   type DiskSignals,
   type HostSignals,
   type LostFile,
@@ -128,9 +129,16 @@ const bootInRows = (rows: SignalRows, service: ServiceSignals): HostSignals['boo
     ? knownSignal({
         service,
         missing: [...new Set(rows('missing').map(([path = '']) => path))],
-        foreign: rows('foreign').map(([path = '', uid]) => ({ path, uid: Number(uid) })),
+        foreign: foreignPaths(rows('foreign')),
+        unreadable: foreignPaths(rows('unreadable')),
+        shadowed: rows('shadowed').map(([variable = '']) => variable),
       })
     : DISK_TIMED_OUT
+
+/** Clients and peers can use the same file. */
+const foreignPaths = (rows: ReturnType<SignalRows>): BootSignals['foreign'] => [
+  ...new Map(rows.map(([path = '', uid]) => [path, { path, uid: Number(uid) }])).values(),
+]
 
 const NOT_RUNNING = expectedGap('no etcd process was found')
 

@@ -26,6 +26,7 @@ say now "$now"
 . lib/each-line.sh
 . lib/show-service.sh
 shown='' restarts=0 invocation='' last_pid=0 result=success unit_file='' command='' sub_state='' env_files=''
+environment=''
 case $service in pid:*) ;; *)
   shown=$(detached systemctl show -p "$service_properties,FreezerState,FragmentPath,ExecStart,ExecMainPID,\
 InvocationID,WantedBy,RequiredBy,BoundBy,UpheldBy,TriggeredBy,Environment,EnvironmentFiles" -- "$service.service") ;;
@@ -40,6 +41,7 @@ unit_row() {
       case $line in *-force-new-cluster\ * | *-force-new-cluster=[tT1]*) say forces ExecStart ;; esac
       return 0 ;;
     Environment=*)
+      environment=${line#*=}
       case $line in *[=\ ]ETCD_FORCE_NEW_CLUSTER=[tT1]*) say forces Environment ;; esac
       return 0 ;;
     EnvironmentFile*=/*) line=${line#*=}; env_files="$env_files${line% (ignore_errors=*}
@@ -54,6 +56,19 @@ unit_row() {
   say unit "$line"
 }
 each_line "$shown" unit_row
+
+# etcd exits if both a flag and its variable are set, unless it has a config file (pkg/flags/flag.go).
+case ${command%% ; *},$command,$environment in
+  *-config-file* | *ETCD_CONFIG_FILE=*) ;;
+  */etcd,*\ --*,*ETCD_*)
+    flags=$(printf '%s' "$command" | LC_ALL=C tr 'a-z=-' 'A-Z _')
+    set -f
+    for word in $environment; do
+      word=${word#\"}
+      case $word in ETCD_*=*) word=${word%%=*} ;; *) continue ;; esac
+      case $flags in *" __${word#ETCD_} "*) say shadowed "$word" ;; esac
+    done ;;
+esac
 
 # shellcheck disable=SC2329 # each_line calls it
 check_environment_file() {

@@ -1,7 +1,8 @@
 # Prints the health signals that need disk access. Each part ends with a `read` row, so that a hung disk is
 # not mistaken for a passed check.
 # host-signals.sh puts this text between single quotes, so the code must contain none.
-# Arguments: PID or 0, `container` or nothing, data directory, WAL directory, then the files that a start needs.
+# Arguments: PID or 0, `container` or nothing, data directory, WAL directory, unit file, binary, then
+# the files that etcd reads.
 
 pid=$1 container=$2 data=$3 wal=$4
 shift 4
@@ -28,16 +29,27 @@ reach() {
 for file; do
   case $file in /*) [ -e "$file" ] || ! reach "$file" || [ -e "$seen" ] || row missing "$file" ;; esac
 done
-# Report a data directory that etcd definitely cannot write to: etcd has no capabilities, and only another
-# user has write permission. Skip the owner 65534, which NFS shows for any user that it cannot map.
+# Report a data directory that etcd definitely cannot write to, and a file that it cannot read: etcd has no
+# capabilities, and only another user has that permission. Skip the owner 65534, which NFS shows for any user
+# that it cannot map.
 uid=0
 while read -r key value _; do
   case $key,$value in Uid:,*) uid=$value ;; CapEff:,*[!0]*) uid=0 ;; esac
 done 2>/dev/null <"/proc/$pid/status"
 if [ "$uid" != 0 ] && [ -z "$container" ]; then
-  for directory in "$data/member/snap" "$wal"; do
-    see "$directory"
-    case $(stat -L -c "%u %a" -- "$seen") in "$uid "* | "65534 "*) ;; *[0145][0145]) row foreign "$directory" "$uid" ;; esac
+  shift 2
+  count=$#
+  for path in "$data/member/snap" "$wal" "$@"; do see "$path"; set -- "$@" "$seen"; done
+  shift "$count"
+  stat -L -c "%u %a %n" -- "$@" | while read -r owner mode seen; do
+    case $owner in "$uid" | 65534) continue ;; esac
+    path=${seen#"/proc/$pid/root"}
+    path=${path#"/proc/$pid/cwd/"}
+    if [ -d "$seen" ]; then
+      case $mode in *[0145][0145]) row foreign "$path" "$uid" ;; esac
+    else
+      case $mode in *[0-3][0-3]) row unreadable "$path" "$uid" ;; esac
+    fi
   done
 fi
 row read files
