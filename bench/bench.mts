@@ -19,6 +19,7 @@ import { machineSpecs } from './machine.js'
 import { measureOperations } from './operations.js'
 import type { Result } from './result.js'
 import { tablesOf } from './tables.js'
+import { lossesIn } from './upgrade-figures.js'
 import { readWish, type Wish } from './options.js'
 
 /** Patch releases of one minor version, so that the benchmark can upgrade and downgrade between them. */
@@ -38,7 +39,9 @@ const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
   const wish = readWish(process.argv.slice(2), process.env)
   const hasOperations =
-    [wish.cases, wish.changes, wish.rtts].flat().length > 0 || wish.restore || wish.databaseMb > 0
+    [wish.cases, wish.changes, wish.rtts, wish.clientsMb].flat().length > 0 ||
+    wish.restore ||
+    wish.databaseMb > 0
   const other = await otherBundle(hasOperations ? (wish.against ?? lastRelease(import.meta.dirname)) : 'none')
   try {
     const { write, resume, ...settings } = wish
@@ -68,7 +71,7 @@ const compareOperations = async (
   const hosts = Math.max(
     ...wish.members,
     wish.changes.length > 0 ? 4 : 0,
-    wish.restore || wish.rtts.length > 0 || wish.databaseMb > 0 ? 3 : 0,
+    wish.restore || wish.rtts.length + wish.clientsMb.length > 0 || wish.databaseMb > 0 ? 3 : 0,
   )
   const lab = await labUp(LAB, hosts)
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
@@ -87,7 +90,9 @@ const compareOperations = async (
   print(result)
   const slower = comparisons(result).filter(hasRegressed)
   for (const { title } of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
-  if (slower.length > 0) process.exitCode = 1
+  const losses = lossesIn(result.upgrades ?? [])
+  for (const loss of losses) console.error(`over its limit of 0 during an upgrade: ${loss}`)
+  if (slower.length + losses.length > 0) process.exitCode = 1
   return result
 }
 

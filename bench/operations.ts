@@ -10,7 +10,8 @@ import { floorOf } from './floor.js'
 import { measureKeys } from './keys.js'
 import { describeMachine, stolenPercent, type Ticks, watchTicks } from './machine.js'
 import { measureRestore } from './restore.js'
-import type { Measured, Result } from './result.js'
+import type { Measured, Result, Upgrade } from './result.js'
+import { measureUpgrades } from './upgrades.js'
 import type { Wish } from './options.js'
 
 export interface Setting {
@@ -74,6 +75,13 @@ export const measureOperations = async (
           rollBigDatabase({ ...common, bundles, doors: straight(lab, 3) }, say),
         )
       : []
+  const upgrades: Upgrade[] = []
+  for (const databaseMb of wish.clientsMb) {
+    const name = `upgrade with clients, ${databaseMb} MB`
+    upgrades.push(
+      ...(await part(name, (bundles) => measureUpgrades({ ...common, bundles, databaseMb }, say))),
+    )
+  }
 
   return {
     machine: {
@@ -83,6 +91,7 @@ export const measureOperations = async (
     },
     measured,
     database,
+    upgrades,
     changes,
     ...restores,
     posts: observed.flatMap(({ posts }) => posts),

@@ -14,6 +14,8 @@ export interface Wish {
   readonly rtts: readonly number[]
   /** The database size for the rolling upgrade with a snapshot; 0 skips that case. */
   readonly databaseMb: number
+  /** The database sizes for the upgrade with clients. */
+  readonly clientsMb: readonly number[]
   /** The database sizes for `diagnose`, in ascending order. */
   readonly diagnoseMb: readonly number[]
   readonly rounds: number
@@ -56,6 +58,7 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
     databaseMb,
+    clientsMb: isAsked('clients') ? numbers('BENCH_CLIENTS_MB', long ? '0 1000' : '0') : [],
     diagnoseMb: isAsked('diagnose')
       ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)
       : [],

@@ -1,3 +1,5 @@
+import type { Felt } from './clients.js'
+
 /** The benchmark results, as stored in docs/performance.json. Times are in milliseconds unless noted. */
 export interface Result {
   /** ISO 8601, without the time. */
@@ -21,6 +23,8 @@ export interface Result {
   readonly against?: string
   readonly measured: readonly Measured[]
   readonly database: readonly BigRoll[]
+  /** Absent if no upgrade with clients was measured. */
+  readonly upgrades?: readonly Upgrade[]
   /** Absent if membership changes were not measured. */
   readonly changes?: readonly Changed[]
   /** A restore over three members; absent if it was not measured. */
@@ -114,4 +118,12 @@ export interface BigRoll {
   readonly failed: number
   /** Acknowledged writes that a member does not have afterwards. */
   readonly lost: number
+}
+
+/** One round of a snapshot and a patch upgrade of three members. */
+export interface Upgrade extends Felt {
+  /** One of the two bundles, or the bare tools. */
+  readonly by: 'ours' | 'against' | 'floor'
+  readonly databaseMb: number
+  readonly tookMs: number
 }

@@ -12,6 +12,7 @@ import {
   type Measured,
   type Result,
 } from './result.js'
+import { upgradeTables } from './upgrade-figures.js'
 
 /** Returns the result tables by name, empty if not measured. Times are in seconds, as `median (min-max)`. */
 export const tablesOf = (result: Result): Readonly<Record<TableName, string>> => {
@@ -22,13 +23,22 @@ export const tablesOf = (result: Result): Readonly<Record<TableName, string>> =>
     members: membersTable(direct),
     delay: delayTable(behind),
     database: databaseTable(result.database, 'ours'),
+    upgrades: upgradeTables(result.upgrades ?? [], result.against),
     changes: changesTable(result.changes ?? []),
     downtime: downtimeTable(result.restore?.downtime),
     against: againstTable(result),
   }
 }
 
-export type TableName = 'floor' | 'members' | 'delay' | 'database' | 'changes' | 'downtime' | 'against'
+export type TableName =
+  | 'floor'
+  | 'members'
+  | 'delay'
+  | 'database'
+  | 'upgrades'
+  | 'changes'
+  | 'downtime'
+  | 'against'
 
 const filled = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : table(head, rows)
