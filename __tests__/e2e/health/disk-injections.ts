@@ -9,7 +9,7 @@ const DATA = '/var/lib/etcd'
 export const delaySyncs = async (
   { lab, addresses, leader, client }: Target,
   hosts: readonly number[],
-  { byMs, forMs }: { readonly byMs: number; readonly forMs: number },
+  { byMs, forMs, answerMs }: { readonly byMs: number; readonly forMs: number; readonly answerMs?: number },
 ): Promise<Injected> => {
   const stall = (ms: number) =>
     Promise.all(hosts.map((host) => lab.command('stall', String(host), 'etcd', String(ms))))
@@ -19,6 +19,7 @@ export const delaySyncs = async (
     addresses: [addresses[leader - 1]!],
     tls: client,
     everyMs: 100,
+    answerMs,
   })
   await sleep(forMs)
   return { hosts, fix: () => stall(0).finally(writer.stop) }

@@ -16,6 +16,8 @@ const START_EVERY_MS = 2000
 
 interface Scenario extends Pick<Fault, 'title' | 'root'> {
   readonly inject: (target: Target) => Promise<Injected>
+  /** Each check adds load, which would change a fault that slows down the whole cluster. */
+  readonly isSequential?: true
   readonly inputs?: Readonly<Record<string, string>>
 }
 
@@ -33,7 +35,12 @@ const SCENARIOS: readonly Scenario[] = [
     title: 'Disk syncs take 700 ms on both followers, with max-latency',
     root: { errors: ['latency'], warnings: ['slow-disk'] },
     inject: (target) =>
-      delaySyncs(target, [target.follower, target.otherFollower], { byMs: 700, forMs: 5000 }),
+      delaySyncs(target, [target.follower, target.otherFollower], {
+        byMs: 700,
+        forMs: 5000,
+        answerMs: 30_000,
+      }),
+    isSequential: true,
     inputs: { 'max-latency': '500ms' },
   },
 ]
@@ -41,13 +48,18 @@ const SCENARIOS: readonly Scenario[] = [
 const alertKey = ({ findings }: Checked): string =>
   [...new Set(findings.map(({ kind, member }) => `${kind}:${member}`))].sort().join(' ')
 
-const checkRepeatedly = ({ check }: Target, { inputs }: Scenario): Promise<readonly Checked[]> =>
-  Promise.all(
-    Array.from({ length: CHECKS }, async (_, number) => {
-      await sleep(number * START_EVERY_MS)
-      return check(number % 2 === 0 ? 'root' : 'status', inputs)
-    }),
-  )
+const checkRepeatedly = async (
+  { check }: Target,
+  { inputs, isSequential }: Scenario,
+): Promise<readonly Checked[]> => {
+  const checks: Promise<Checked>[] = []
+  for (let number = 0; number < CHECKS; number++) {
+    const checking = check(number % 2 === 0 ? 'root' : 'status', inputs)
+    checks.push(checking)
+    await (isSequential ? checking : Promise.race([checking, sleep(START_EVERY_MS)]))
+  }
+  return Promise.all(checks)
+}
 
 describe('ten runs of health and status report the same kinds and members', { tags: ['long'] }, () =>
   onEachRelease((test) => {
