@@ -427,7 +427,9 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 };
 const withDiscoveredFacts = async (site, seen) => {
     const { discovery } = site;
-    const host = discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen;
+    const host = discovery?.owner && discovery.serviceName === undefined
+        ? { ...seen, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+        : seen;
     if (typeof discovery?.toolkit !== 'object')
         return host;
     const { programs, tls } = discovery.toolkit;
@@ -1502,7 +1504,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
         override: { flags: asked.flags, config: dropIn?.files?.config },
         rewritten: parts.has('unit'),
         warnings: [
-            ...pending.map(({ problem, next }) => `${problem}; ${next}`),
+            ...pending.map(({ problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${problem}; ${next}`),
             ...remarks.warnings,
             ...renewal.warnings,
             ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(desired.members.length === 1 &&
@@ -1603,15 +1605,15 @@ const isClosedToPeers = (members, observed) => members.length === 1 && members.e
 
 
 const STILL_WORKS = 'health, backup and defrag still work';
-const describeContainerKind = (runBy) => /^the (?:static pod |container kubepods)/.test(runBy)
+const describeContainerKind = (isPod = false) => isPod
     ? 'a static pod, which the kubelet starts from its manifest'
     : 'a container, which its engine starts from an image';
-const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, process }) => runBy === undefined
+const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, isPod, process }) => runBy === undefined
     ? []
     : {
         kind: process ? 'runs-in-container' : 'container-stopped',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member),
-        problem: process ? `runs in ${describeContainerKind(runBy)}` : `${runBy} is stopped`,
+        problem: process ? `runs in ${describeContainerKind(isPod)}` : `${runBy} is stopped`,
         next: process
             ? `change it with the tool that set it up; ${STILL_WORKS}`
             : 'keep its data, and start it with the tool that set it up',
@@ -1656,8 +1658,8 @@ const planContainers = (asked, observed) => {
     }
     const { clusterId } = cluster;
     const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_9__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
-    const warnings = hosts.flatMap(({ member, runBy }) => runBy
-        ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(runBy)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
+    const warnings = hosts.flatMap(({ member, runBy, isPod }) => runBy
+        ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
         : []);
     return {
         plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
@@ -2065,7 +2067,7 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony export */   zZ: function() { return /* binding */ nextNameStep; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19311);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
@@ -2175,7 +2177,7 @@ const explainNameStep = (plan, { kind }, asked) => {
 const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
 const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const toAllow = (desired, value, purpose = '') => ({
-    next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`),
+    next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`),
     advice: {
         set: {
             'etcd-args': withAllowed(desired, value)
@@ -2224,7 +2226,7 @@ const theirPeerNameFindings = (desired, members) => {
             kind: 'peer-name-not-allowed',
             about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
             problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
-            next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later)`),
+            next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later)`),
         }),
     ];
 };
@@ -2251,7 +2253,7 @@ const clientNameFindings = (desired, { hosts }) => {
         kind: 'client-named-like-members',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('client-certificates'),
         problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .PASSES_FOR_MEMBER */ .ro}`,
-        next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+        next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
     }));
 };
 
@@ -2412,6 +2414,8 @@ __webpack_require__.d(__webpack_exports__, {
 var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
@@ -2642,6 +2646,7 @@ var summary = __webpack_require__(66844);
 
 
 
+
 const onlyCutOffRenewal = (change) => ({
     ...change,
     parts: new Map(),
@@ -2755,7 +2760,9 @@ const refusalOfRelease = (change) => {
     const { desired, observed, releases, changes, rolling, release, staleAdvice } = change;
     const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
     return (0,blocked/* blockedIfAny */.mV)('the members cannot be restarted with these inputs', [
-        ...(release?.ok === false ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: advice + release.next })] : []),
+        ...(release?.ok === false
+            ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: (0,member_sentence/* keepingFlags */.Nl) `${advice}${release.next}` })]
+            : []),
         ...(enablesDowngrade(change) ? (0,downgrade/* enablingFindings */.bO)(changes) : []),
         ...(goesBack(change) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
         ...(0,release_upgrade/* laterFindings */.pl)(desired, releases, observed),
@@ -2894,26 +2901,24 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony export */   f: function() { return /* binding */ memberChange; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(19311);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52851);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80889);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(7234);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(80572);
-
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80889);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(80572);
 
 
 
@@ -2934,23 +2939,23 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
     const { release } = desired;
-    const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_17__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
-    const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
-    const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_14__/* .isAdopted */ .YP)(host)
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
+    const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_16__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
+    const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
+    const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .isAdopted */ .YP)(host)
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
         : changeInOurLayout(forMember, observed, member, context);
     return release.kept ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_16__/* .hostOf */ .w)(observed, member);
+    const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
     const moves = moved.filter((entry) => entry.member.name === member.name);
     const statuses = observed.cluster?.statuses;
     const status = statuses?.find((candidate) => candidate.member === member.name);
     const active = host.service.activeState === 'active';
-    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_13__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
-    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_12__/* .differencesOf */ .g6)(desired, member, host, {
+    const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+    const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_11__/* .differencesOf */ .g6)(desired, member, host, {
         phase: 'cluster',
         unit,
         now,
@@ -2960,7 +2965,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
     const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
     const reasons = liveReasons('certificate');
     const isRefused = reasons.length > 0 &&
-        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+        ((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
     const renewal = decideRenewal(desired, host, reasons, { trust, isRefused });
     const cutOff = renewal.renew.length > 0 && isRefused;
     // A process that waits for its peers needs no restart once they accept its certificate.
@@ -2968,13 +2973,13 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
     // Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
     // first. A member that moves gets the pair together with its new address.
     const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .atCurrentAddress */ .D2)(member, host);
+    const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .atCurrentAddress */ .D2)(member, host);
     // A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
     // certificate change in one restart.
     const canSwapWhileRunning = (active && place === member) || waits || hasExited;
-    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .proxyReasons */ .qs)(desired, observed, member);
+    const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .proxyReasons */ .qs)(desired, observed, member);
     const parts = new Map([
-        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_15__/* .movedReason */ .aE)],
+        ['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE)],
         ['release', restartReasons('release')],
         ['unit', restartReasons('unit')],
         ['ca', restartReasons('ca')],
@@ -2982,7 +2987,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         ['certificate', canSwapWhileRunning ? [] : renewal.renew],
         ['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
     ].filter(([, reasons]) => reasons.length > 0));
-    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_8__/* .environmentFindings */ .c9)(desired, member, host);
+    const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .environmentFindings */ .c9)(desired, member, host);
     const restarts = parts.size > 0;
     return {
         member,
@@ -2990,55 +2995,55 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
         down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
         cutOff: cutOff && canSwapWhileRunning,
         leads: status?.isLeader ?? false,
-        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
-        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_17__/* .servedVersion */ .aw)(host, observed.cluster),
+        mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
+        version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_16__/* .servedVersion */ .aw)(host, observed.cluster),
         parts,
         correct: liveReasons('modes', 'directories', 'boot', 'unit'),
         tools: liveReasons('tools'),
         renew: canSwapWhileRunning ? renewal.renew : [],
         findings: [
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_9__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
-            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_9__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+            ...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
             ...renewal.findings,
             ...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
         ],
         unit,
         rewritten: differences.some(({ aspect }) => aspect === 'unit'),
         warnings: [
-            ...(restarts ? [] : inherited).map(({ problem, next }) => `${member.name} would not come back from its next restart: ${problem}; ${next}`),
-            ...openUnitWarnings(desired, host).map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member.name, warning)),
+            ...(restarts ? [] : inherited).map(({ problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .keepingFlags */ .Nl) `${member.name} would not come back from its next restart: ${problem}; ${next}`),
+            ...openUnitWarnings(desired, host).map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, warning)),
         ],
-        notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member.name, note)),
+        notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, note)),
     };
 };
 const openUnitWarnings = ({ layout }, { service }) => {
     // The unit of a masked service is a link to /dev/null.
     if (service.unit === undefined || service.loadState === 'masked')
         return [];
-    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_3__/* .unitPath */ ._c)(layout)];
-    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_11__/* .giveToRootAdvice */ .l)(path)}`);
+    const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .unitPath */ ._c)(layout)];
+    return (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
-    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .uncoveredSourceAddresses */ .$_)(host);
-    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_5__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
+    const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .uncoveredSourceAddresses */ .$_)(host);
+    const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
     return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
-const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
+const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
 const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dropIns.length === 0 || needsReload
     ? []
     : flags.map((detail) => ({
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-        next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .K)([], `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+        next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
     }));
-const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
+const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
 const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused }) => {
     if (reasons.length === 0)
         return { renew: [], notes: [], findings: [] };
     const waits = certificates.caChange?.step === 'trust' && !isRefused;
     if (mayRenew && !waits)
         return { renew: reasons, notes: [], findings: [] };
-    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+    const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
     const until = waits
         ? 'until members get certificates from the new CA'
         : 'in this run, and is renewed by the next';
@@ -5709,16 +5714,14 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
+// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
+var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
 var upgrade_flags = __webpack_require__(75127);
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
 var peer_names = __webpack_require__(729);
 // EXTERNAL MODULE: ./src/plan/adopted/hidden-edits.ts
 var hidden_edits = __webpack_require__(6651);
-// EXTERNAL MODULE: ./src/cluster/flag-advice.ts
-var flag_advice = __webpack_require__(19311);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/drop-in/text.ts
 var drop_in_text = __webpack_require__(50163);
 // EXTERNAL MODULE: ./src/etcd/settings/hidden.ts
@@ -5733,7 +5736,6 @@ var state_adopted = __webpack_require__(56266);
 
 
 
-
 const withRecordedArgs = (plan, asked, { hosts }) => {
     if (asked.etcd.args.length > 0 || asked.ownLayout)
         return plan;
@@ -5741,7 +5743,7 @@ const withRecordedArgs = (plan, asked, { hosts }) => {
         .filter(state_adopted/* isAdopted */.YP)
         .flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startOf */.GH)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
     const complete = (advice) => {
-        const advised = (0,flag_advice/* flagsAdvisedIn */.L)(advice);
+        const advised = (0,member_sentence/* partsOf */.CI)(advice).flags;
         const others = recorded
             .filter(({ name }) => advised?.includes(name) === false)
             .map(({ name, value }) => `--${name}=${(0,settings_hidden/* redactValue */.FI)(`--${name}`, value)}`);
@@ -7035,7 +7037,7 @@ const stillFullWarnings = ({ defrag }, observed, members) => {
     const unused = defrag.recoverSpace
         ? '; recover-space deletes history only once the alarm NOSPACE is raised'
         : '';
-    return (0,plan_findings/* when */.z)(left.length > 0, `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`);
+    return (0,plan_findings/* when */.z)(left.length > 0, (0,member_sentence/* keepingFlags */.Nl) `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`);
 };
 const planDefrag = (desired, observed) => {
     const { cluster, hosts } = observed;
@@ -8167,7 +8169,7 @@ const openPeerPortWarnings = (desired, observed) => {
         return [];
     const name = nameToAllow(desired, observed);
     // `etcd-args` takes no blanks.
-    return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), (0,flag_advice/* settingFlags */.K)([peer_names/* ALLOWED_CN */.Dz], `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`));
+    return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), (0,member_sentence/* settingFlags */.KB)([peer_names/* ALLOWED_CN */.Dz], `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`));
 };
 const nameToAllow = (desired, { hosts }) => {
     const members = hosts
@@ -8246,6 +8248,7 @@ const withWeaknesses = (plan, desired, observed) => {
  * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
  * and plan again until nothing is left. A forecast never blocks a repair.
  */
+
 
 
 
@@ -8364,7 +8367,7 @@ const withExpectedRefusal = (plan, { summary, findings }) => ({
     openEnd: `the next step will probably be refused (${summary})`,
     warnings: [
         ...(plan.warnings ?? []),
-        ...findings.map((finding) => `the run will probably stop after the repair: ${(0,blocked/* describeFinding */.jb)(finding)}`),
+        ...findings.map((finding) => (0,member_sentence/* keepingFlags */.Nl) `the run will probably stop after the repair: ${(0,blocked/* describeFinding */.jb)(finding)}`),
     ],
 });
 const refusalOfLaterStep = (refusal, before) => ({
@@ -14407,22 +14410,20 @@ const withDependentEffects = (plan, hosts) => {
 /* harmony export */   E: function() { return /* binding */ flagsDroppedFrom; },
 /* harmony export */   u: function() { return /* binding */ withDroppedFlags; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19311);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49427);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(45084);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52851);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(80572);
-
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(49427);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52851);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80572);
 
 
 
@@ -14438,14 +14439,14 @@ const withDependentEffects = (plan, hosts) => {
 
 
 const flagsDroppedFrom = (asked, observed, member) => {
-    const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member)];
-    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host)?.all ?? [];
-    const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_12__/* .keepsOtherLayout */ .H)(desired, host);
+    const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)];
+    const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? [];
+    const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .keepsOtherLayout */ .H)(desired, host);
     if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
         return [];
     const flagsAfter = isTheirs
-        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_8__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_13__/* .servedVersion */ .aw)(host, observed.cluster))
-        : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)(desired, member);
+        ? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_12__/* .servedVersion */ .aw)(host, observed.cluster))
+        : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, member);
     return running.flatMap(({ name, value, from }) => {
         // Our unit has only flags, and leaves the variables around it as they are.
         if (value === undefined || (!isTheirs && from !== 'flag'))
@@ -14455,10 +14456,10 @@ const flagsDroppedFrom = (asked, observed, member) => {
         const isUnnoticed = after !== value &&
             !desired.etcd.args.some((other) => other.name === name) &&
             // In our unit it follows the members' name, and goes only if `etcd-args` says whom to admit instead.
-            (isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_14__/* .ALLOWED_CN */ .Dz) &&
-            !(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .SNAPSHOT_COUNT */ .DR.value) &&
-            !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
-            (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
+            (isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .ALLOWED_CN */ .Dz) &&
+            !(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .SNAPSHOT_COUNT */ .DR.value) &&
+            !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
+            (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
         return isUnnoticed ? [{ ...flag, after }] : [];
     });
 };
@@ -14466,9 +14467,9 @@ const withDroppedFlags = (plan, asked, observed) => {
     if (asked.operation !== 'deploy' || plan.stages.length === 0)
         return plan;
     const warnings = asked.members.flatMap((member) => flagsDroppedFrom(asked, observed, member).map(({ name, value, after }) => {
-        const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_6__/* .redactValue */ .FI)(`--${name}`, after)}`;
-        const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_6__/* .redactValue */ .FI)(`--${name}`, value)}`;
-        return (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([name], `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`));
+        const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__/* .redactValue */ .FI)(`--${name}`, after)}`;
+        const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__/* .redactValue */ .FI)(`--${name}`, value)}`;
+        return (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member.name, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([name], `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`));
     }));
     return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
 };
@@ -14485,7 +14486,7 @@ const withDroppedFlags = (plan, asked, observed) => {
 /* harmony export */   _m: function() { return /* binding */ v2RestoreWarnings; },
 /* harmony export */   x_: function() { return /* binding */ v2KeysNotInSnapshot; }
 /* harmony export */ });
-/* harmony import */ var _cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(19311);
+/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(28895);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
@@ -14522,8 +14523,8 @@ const v2KeysNotInSnapshot = (observed) => {
         return [];
     const next = observed.v2Keys?.enabledOn.length
         ? `${SAVE}, or move their clients to the v3 API`
-        : (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`);
-    return [`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`];
+        : (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`);
+    return [(0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`];
 };
 const v2RestoreFindings = (desired, observed) => {
     const keys = describeV2KeysOutsideDatabase(observed);
@@ -14577,7 +14578,7 @@ const withV2SwitchOffChecked = (plan, target, observed) => {
         kind: 'v2-switched-off',
         about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutMembers */ .zp)(...members),
         problem: `would no longer serve ${keys}`,
-        next: (0,_cluster_flag_advice_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .K)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`),
+        next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`),
     };
     return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
 };
@@ -14585,7 +14586,7 @@ const withV2KeyChecks = (step, observed) => {
     if (step.plan.kind === 'blocked' || observed.v2Keys === undefined)
         return step;
     const { stages, warnings = [] } = step.plan;
-    const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((clause) => `snapshot of ${member}: ${clause}`));
+    const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((clause) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `snapshot of ${member}: ${clause}`));
     const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] };
     return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) };
 };
@@ -14922,4 +14923,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -85,7 +85,6 @@ const openApi = (settings) => {
     };
 };
 const sendWithinServer = async ({ token, signal }, method, first, body) => {
-    await (0,_runner_proxy_js__WEBPACK_IMPORTED_MODULE_3__/* .prepareProxy */ .a)(first);
     const client = new _actions_http_client__WEBPACK_IMPORTED_MODULE_1__.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
     const headers = {
         accept: 'application/vnd.github+json',
@@ -93,7 +92,7 @@ const sendWithinServer = async ({ token, signal }, method, first, body) => {
         ...(body && { 'content-type': 'application/json' }),
     };
     const send = async (url) => {
-        const response = await client.request(method, url.href, body ? JSON.stringify(body) : null, headers);
+        const response = await (0,_runner_proxy_js__WEBPACK_IMPORTED_MODULE_3__/* .withProxyVariables */ .w3)(url, () => client.request(method, url.href, body ? JSON.stringify(body) : null, headers));
         const { statusCode: status = 0, headers: received } = response.message;
         return { status, headers: received, text: await (0,node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__.text)(response.message) };
     };
@@ -537,4 +536,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -358,22 +358,20 @@ var abort = __webpack_require__(2343);
 const MAX_OBSERVATIONS = 4;
 const RETRY_MS = 2000;
 const observeUntilSettled = async (observe) => {
-    let last = await observe();
-    const { ci, signal, startedAt: now } = last.run;
-    await retryWhileBlocked(last.observed, (seen) => (0,make_plan/* planRun */.nY)(last.run.inputs.desired, seen, { now }).plan.kind === 'blocked', async () => {
+    const first = await observe();
+    const { ci, signal, startedAt: now } = first.run;
+    return retryWhileBlocked(first, ({ run, observed }) => (0,make_plan/* planRun */.nY)(run.inputs.desired, observed, { now }).plan.kind === 'blocked', async () => {
         ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
         await (0,abort/* pause */.v7)(RETRY_MS, signal);
-        last = await observe();
-        return last.observed;
+        return observe();
     });
-    return last;
 };
-const retryWhileBlocked = async (seen, isBlocked, again) => {
-    let observed = seen;
-    for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(observed) && isBlocked(observed); attempts++) {
-        observed = await again();
+const retryWhileBlocked = async (first, isBlocked, again) => {
+    let last = first;
+    for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(last.observed) && isBlocked(last); attempts++) {
+        last = await again();
     }
-    return observed;
+    return last;
 };
 const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
 
@@ -775,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');

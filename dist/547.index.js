@@ -378,7 +378,9 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 };
 const withDiscoveredFacts = async (site, seen) => {
     const { discovery } = site;
-    const host = discovery?.owner && discovery.serviceName === undefined ? { ...seen, runBy: discovery.owner } : seen;
+    const host = discovery?.owner && discovery.serviceName === undefined
+        ? { ...seen, runBy: discovery.owner, ...(discovery.isPod && { isPod: true }) }
+        : seen;
     if (typeof discovery?.toolkit !== 'object')
         return host;
     const { programs, tls } = discovery.toolkit;
@@ -1770,4 +1772,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '3f0271e5748df76dec8d95c554d870f0aebf9724d4be1c6d03032b94ab716c10') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3290,25 +3290,33 @@ var consumers_namespaceObject = require("node:stream/consumers");
 var external_node_net_namespaceObject = require("node:net");
 ;// CONCATENATED MODULE: ./src/runner/proxy.ts
 
-const proxy_prepareProxy = async (url) => {
+const proxy_withProxyVariables = (url, start) => {
     const { env } = process;
-    const variable = variableInUse(`${url.protocol.slice(0, -1)}_proxy`);
-    if (variable === undefined)
-        return undefined;
-    if (!env[variable].includes('://'))
-        env[variable] = `http://${env[variable]}`;
+    const [proxy, exceptions] = [proxyVariableFor(url), variableInUse('no_proxy')];
+    const original = Object.fromEntries([proxy, exceptions].flatMap((name) => (name ? [[name, env[name]]] : [])));
+    if (proxy && !env[proxy].includes('://'))
+        env[proxy] = `http://${env[proxy]}`;
+    if (exceptions && isInAnyRange(url.hostname, env[exceptions]))
+        env[exceptions] += `,${url.hostname}`;
+    try {
+        return start();
+    }
+    finally {
+        Object.assign(env, original);
+    }
+};
+const proxy_proxyFor = async (url) => {
     const { getProxyUrl } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
-    const href = getProxyUrl(url.href);
+    const href = proxy_withProxyVariables(url, () => getProxyUrl(url.href));
     if (href === '')
         return undefined;
-    const exceptions = variableInUse('no_proxy');
-    if (exceptions !== undefined && isInAnyRange(url.hostname, env[exceptions])) {
-        env[exceptions] += `,${url.hostname}`;
-        return undefined;
-    }
     const { host, protocol } = new URL(href);
-    return { name: `the proxy ${host} (${variable})`, isHttp: ['http:', 'https:'].includes(protocol) };
+    return {
+        name: `the proxy ${host} (${proxyVariableFor(url)})`,
+        isHttp: ['http:', 'https:'].includes(protocol),
+    };
 };
+const proxyVariableFor = ({ protocol }) => variableInUse(`${protocol.slice(0, -1)}_proxy`);
 const variableInUse = (name) => [name, name.toUpperCase()].find((spelling) => process.env[spelling]);
 const isInAnyRange = (hostname, list) => {
     const ranges = new external_node_net_namespaceObject.BlockList();
@@ -3473,7 +3481,6 @@ const openApi = (settings) => {
     };
 };
 const sendWithinServer = async ({ token, signal }, method, first, body) => {
-    await proxy_prepareProxy(first);
     const client = new lib.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
     const headers = {
         accept: 'application/vnd.github+json',
@@ -3481,7 +3488,7 @@ const sendWithinServer = async ({ token, signal }, method, first, body) => {
         ...(body && { 'content-type': 'application/json' }),
     };
     const send = async (url) => {
-        const response = await client.request(method, url.href, body ? JSON.stringify(body) : null, headers);
+        const response = await proxy_withProxyVariables(url, () => client.request(method, url.href, body ? JSON.stringify(body) : null, headers));
         const { statusCode: status = 0, headers: received } = response.message;
         return { status, headers: received, text: await (0,consumers_namespaceObject.text)(response.message) };
     };
@@ -4173,7 +4180,7 @@ const httpGet = async (newClient, url, route, signal) => {
     const { host } = address;
     for (let redirects = 0;; redirects++) {
         route.host = address.host;
-        route.proxy = await prepareProxy(address);
+        route.proxy = await proxyFor(address);
         route.login = authorization === undefined ? 'none' : address.host === host ? 'sent' : 'withheld';
         const headers = route.login === 'sent' ? { Authorization: authorization } : {};
         // A client keeps the agent of its first request, which fails after a redirect from http to https.
@@ -4199,7 +4206,7 @@ const whyNotFollowed = (from, location) => {
 const downloadFailure = (url, facts) => new Failure({ what: `cannot download ${publicUrl(url)}`, ...facts });
 const getOnce = async (client, url, headers, signal) => {
     signal.throwIfAborted();
-    const request = client.get(url, headers).then(({ message }) => {
+    const request = withProxyVariables(new URL(url), () => client.get(url, headers)).then(({ message }) => {
         if (signal.aborted)
             message.destroy();
         return message;
