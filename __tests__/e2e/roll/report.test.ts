@@ -50,7 +50,7 @@ describe('log and summary', () => {
       )
       expect(rolled.log).toMatch(
         new RegExp(
-          `^::debug::${nameOf(host)}: restart etcd with etcd /var/lib/etcd-deploy/etcd: exit 0 after `,
+          `^::debug::${nameOf(host)}: restart etcd with etcd /var/lib/etcd-deploy/etcd '' 127.0.0.1 2381: exit 0 after `,
           'm',
         ),
       )
