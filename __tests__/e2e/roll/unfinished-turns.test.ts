@@ -7,7 +7,7 @@ import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
 import { OLD } from '../support/lab.js'
 import { failed } from '../support/refusal.js'
-import { passed } from '../support/shape.js'
+import { passed, shownLog } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 
 const NEXT_MINOR = '3.5.16'
@@ -94,7 +94,7 @@ describe('a member whose update an earlier run left unfinished', () => {
     const started = await start(inputs, cluster.options)
     await started.sees(`${order[0]}: checking that it stays healthy`)
     const cancelled = await cancel(started)
-    expect(reportOf(cancelled).roll).toMatchObject({ rolled: [], reverted: order[0] })
+    expect(reportOf(cancelled).roll, shownLog(cancelled)).toMatchObject({ rolled: [], reverted: order[0] })
     expect(cancelled.outputs['failure']).toContain(`${order[0]} may still be drained`)
     expect(await takeCalls()).toEqual([`before ${order[0]} roll ${OLD}`])
     passed(await cluster.go(OLD, { ...flag(50_003), ...hooks() }))
