@@ -1247,8 +1247,10 @@ const awaitAndDescribeRevert = async (work, { member, version }) => {
     const { driver, policy, task, ids } = work;
     const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
     const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
+    // A cancelled run ends after twice the grace period. A slow rollback must leave time for the report.
+    const reportAt = (work.cancelledAt ?? Infinity) + 1.5 * policy.cancelGraceMs;
     const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
-        until: driver.now() + policy.timeoutMs + policy.soakMs,
+        until: Math.min(driver.now() + policy.timeoutMs + policy.soakMs, reportAt),
         ...steady,
         closely: [member],
         onCancel: 'shorten',
@@ -12988,4 +12990,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '52fb35dacb870a064fda1a18d7be53c3b0d61715a87c69179a8887c58a219ffc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2048,4 +2048,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '52fb35dacb870a064fda1a18d7be53c3b0d61715a87c69179a8887c58a219ffc') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1772,4 +1772,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '28c4c99c0e38233992fb9ed376e3602146daa964116e7fc5bdd6f8ec73a075ae') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '52fb35dacb870a064fda1a18d7be53c3b0d61715a87c69179a8887c58a219ffc') throw new Error('etcd-deploy was updated during this run; run it again');
