@@ -29,23 +29,21 @@ export const measureUpgrades = async (
   await fill(clients.addresses[0] ?? '', clients.tls, databaseMb)
   say()
 
-  let runs = version
-  const next = (): string => (runs === version ? other : version)
-  const withBundle = async (bundle: Bundle): Promise<number> => {
-    runs = next()
-    const inputs = { ...(await lab.inputs(HOSTS, runs)), soak: '0s', snapshot: 'always' }
-    const result = await bundles.act(inputs, bundle)
+  const changeTo = async (target: string, bundle: Bundle, snapshot: string): Promise<number> => {
+    const result = await bundles.act({ ...(await lab.inputs(HOSTS, target)), soak: '0s', snapshot }, bundle)
     expectRolled(result, HOSTS.length)
     return result.tookMs
   }
   const found: Upgrade[] = []
   for (let round = 0; round < rounds; round++) {
     for (const by of ['floor' as const, ...inTurn(bundles.measured, round)]) {
-      await removeEarlierFiles(lab, next())
+      await removeEarlierFiles(lab, other)
       const { result: tookMs, felt } = await withClients(clients, () =>
-        by === 'floor' ? timed(() => withBareTools(lab, next())) : withBundle(by),
+        by === 'floor' ? timed(() => withBareTools(lab, other)) : changeTo(other, by, 'always'),
       )
       found.push({ by, databaseMb, tookMs, ...felt })
+      // Every measurement stops the same release: 3.5.30 waits for open watches, and 3.5.16 does not.
+      if (by !== 'floor') await changeTo(version, by, 'never')
       say()
     }
   }

@@ -2,10 +2,11 @@
 # and closes its clients' connections once only watches and lease renewals are left on them. ADDRESS and PORT
 # are those of its metrics.
 #
-# After SIGTERM, etcd 3.4 to 3.7 closes a client listener and refuses new requests there. It then waits for
-# the open requests, for 5 s plus twice the election timeout, and cuts off the rest (server/embed/etcd.go,
-# Close and stopServers). A watch never ends by itself, so a single one uses up that time. Clients resume
-# their streams after either kind of cut, and etcd goes on with its normal shutdown.
+# After SIGTERM, etcd closes a client listener and refuses new requests there. It then waits for the open
+# requests, for 5 s plus twice the election timeout, and cuts off the rest (server/embed/etcd.go, Close and
+# stopServers). A watch never ends by itself, so a single one uses up that time. Clients resume their streams
+# after either kind of cut, and etcd goes on with its normal shutdown. Some releases, such as 3.5.16, cut off
+# all requests at once (server/embed/serve.go, serve).
 #
 # Nothing is closed unless the metrics show that every other request was answered. They are served until the
 # wait is over. Without them, CAP_NET_ADMIN or CONFIG_INET_DIAG_DESTROY, etcd waits as usual.
