@@ -30757,48 +30757,6 @@ const describeOpenEnd = (reason) => `other changes are planned after that, becau
 
 /***/ }),
 
-/***/ 62568:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $: function() { return /* binding */ describePhase; }
-/* harmony export */ });
-const PHASE_DESCRIPTIONS = {
-    preparation: 'preparing the change',
-    'earlier run': 'confirming or rolling back the change of an earlier run',
-    gate: 'checking that all others are healthy before it is stopped',
-    'before-member': 'running before-member',
-    'hand over': 'transferring leadership',
-    arm: 'starting the rollback timer',
-    swap: 'replacing its files',
-    restart: 'restarting',
-    reboot: 'rebooting its host',
-    defragment: 'defragmenting its database',
-    add: 'being added as a learner',
-    start: 'being started for the first time',
-    'catch up': 'catching up with the leader',
-    promote: 'being promoted to a voter',
-    remove: 'being removed from the member list',
-    move: 'being moved',
-    prove: 'checking with new connections that its new certificate is accepted',
-    join: 'waiting for it to become healthy',
-    soak: 'checking that it stays healthy',
-    'compare health': 'checking that its restart caused no new problem',
-    confirm: 'confirming',
-    'gate after': 'checking that all are healthy',
-    'after-member': 'running after-member',
-    'other services': 'waiting for the services that stopped with it',
-    revert: 'being rolled back',
-    look: 'checking all members',
-    choose: 'waiting until it is safe to continue with the next member',
-    'compare data': "comparing the members' data",
-    'whole cluster': 'waiting until the whole cluster is healthy',
-};
-const describePhase = ({ member, phase }) => `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`;
-
-
-/***/ }),
-
 /***/ 59834:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -31019,8 +30977,7 @@ const PUBLISHED_FIELDS = {
     Difference: 'member what detail',
     Finding: 'kind remedy member next advice:AdvisedRun problem down',
     LaterLeg: 'version caStep summary',
-    WriteGap: 'longestMs during:MemberPhase failed limitMs turns:TurnGap',
-    MemberPhase: 'member phase',
+    WriteGap: 'longestMs failed limitMs turns:TurnGap',
     TurnGap: 'name ms',
     SnapshotTaken: 'path member sha256 revision size hash totalKeys deleted proven copy comparedWith unchecked',
     SnapshotListing: 'found:StoredSnapshot hosts hostsRead',
@@ -32257,16 +32214,14 @@ const summaryFooter = (outcome) => {
 /* harmony export */   h: function() { return /* binding */ summaryHeading; }
 /* harmony export */ });
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
 /* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 /* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98774);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(54285);
-/* harmony import */ var _phases_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62568);
-
+/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54285);
 
 
 
@@ -32277,7 +32232,7 @@ const summaryFooter = (outcome) => {
 
 
 const summaryHeading = (outcome) => [
-    (0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(`## ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
+    (0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .block */ .om)(`## ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .escapeMarkdown */ .FV)(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
     ...writeGapLine(outcome),
     ...downtimeLine(outcome),
 ];
@@ -32285,23 +32240,19 @@ const totalMs = ({ timings }) => timings.reduce((sum, { ms }) => sum + ms, 0);
 const writeGapLine = (outcome) => {
     if (outcome.writeGap === undefined)
         return [];
-    const { longestMs, during, failed, limitMs } = outcome.writeGap;
-    const applies = during?.phase === 'preparation' ? ' for the restarts' : '';
-    const notes = [
-        ...(during ? [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)((0,_phases_js__WEBPACK_IMPORTED_MODULE_5__/* .describePhase */ .$)(during))] : []),
-        ...(limitMs === undefined ? [] : [`limit ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(limitMs)}${applies}`]),
-    ].join('; ');
+    const { longestMs, failed, limitMs } = outcome.writeGap;
+    const limit = limitMs === undefined ? '' : ` (limit ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(limitMs)})`;
     const figures = [
         `Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))}`,
-        `**longest write gap ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(Math.ceil(longestMs))}**${notes && ` (${notes})`}`,
-        failed === 0 ? 'no failed writes' : (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(failed, 'failed write'),
+        `**longest write gap ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(Math.ceil(longestMs))}**${limit}`,
+        failed === 0 ? 'no failed writes' : (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(failed, 'failed write'),
     ];
-    return [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(figures.join(' \u00b7 '))];
+    return [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .block */ .om)(figures.join(' \u00b7 '))];
 };
 const downtimeLine = (outcome) => outcome.downtimeMs === undefined
     ? []
     : [
-        (0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(`Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))} \u00b7 **no member served for ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(outcome.downtimeMs)}**`),
+        (0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .block */ .om)(`Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))} \u00b7 **no member served for ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(outcome.downtimeMs)}**`),
     ];
 const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }) => {
     if (cancelled)
@@ -32329,7 +32280,7 @@ const describeProgress = ({ operation, changed, roll }) => {
     const { rolled, reverted, untouched } = roll;
     return [
         ...(reverted === undefined ? [] : [`${reverted} was rolled back`]),
-        `${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(rolled.length, 'member')} ${operation === 'restart' || operation === 'reboot' ? `${operation}ed` : 'updated'}`,
+        `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(rolled.length, 'member')} ${operation === 'restart' || operation === 'reboot' ? `${operation}ed` : 'updated'}`,
         ...(untouched.length === 0 ? [] : [`${untouched.length} not touched`]),
     ].join(', ');
 };
@@ -32340,7 +32291,7 @@ const describeVersionChange = (outcome) => {
     const allServeIt = verdict?.endpoints.every(({ version }) => version === to);
     if (roll === undefined || !allServeIt || from.length === 0)
         return undefined;
-    return `${from.join(' and ')} \u2192 ${to}${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngrade */ .qk)(from, to) ? ' (downgrade)' : ''}, ${(0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .healthLine */ .Jw)(outcome)}`;
+    return `${from.join(' and ')} \u2192 ${to}${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(from, to) ? ' (downgrade)' : ''}, ${(0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .healthLine */ .Jw)(outcome)}`;
 };
 const describeSuccess = (outcome) => {
     const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome;
@@ -32350,14 +32301,14 @@ const describeSuccess = (outcome) => {
     if (plan !== undefined && (0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .planKind */ .yM)(plan) === 'bootstrap')
         return `${health}, ${plan.summary}`;
     if (defragmented.length > 0)
-        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(defragmented.length, 'member')} defragmented`;
+        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(defragmented.length, 'member')} defragmented`;
     if (operation === 'reboot')
-        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(roll?.rolled.length ?? 0, 'host')} rebooted`;
+        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(roll?.rolled.length ?? 0, 'host')} rebooted`;
     const planned = plan?.kind === 'ready'
-        ? (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_9__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), 'relocate', ...(plan.steps ? ['roll'] : []))
+        ? (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), 'relocate', ...(plan.steps ? ['roll'] : []))
         : [];
     const restarted = new Set([...planned, ...(roll?.rolled ?? [])]).size;
-    return restarted === 0 ? (0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .headline */ .Pl)(outcome) : `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(restarted, 'member')} restarted`;
+    return restarted === 0 ? (0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .headline */ .Pl)(outcome) : `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(restarted, 'member')} restarted`;
 };
 
 
@@ -34365,7 +34316,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into files of their own, which neither a health check nor a deploy with
 // nothing to change loads. The deploy loop calls this loader, so it cannot share a file with the loop's own.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 80433));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 5737));
 
 
 /***/ }),
@@ -40954,4 +40905,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '52fb35dacb870a064fda1a18d7be53c3b0d61715a87c69179a8887c58a219ffc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '45037fd94c44acf42d527183b226f1b812d19b4b09864c615ccfb2afd225b69c') throw new Error('etcd-deploy was updated during this run; run it again');

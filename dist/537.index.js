@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '52fb35dacb870a064fda1a18d7be53c3b0d61715a87c69179a8887c58a219ffc') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '45037fd94c44acf42d527183b226f1b812d19b4b09864c615ccfb2afd225b69c') throw new Error('etcd-deploy was updated during this run; run it again');
