@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../src/engine/defragment.js'
 import type { RollListener } from '../../src/engine/port.js'
+import { rollPolicy } from '../../src/run/context/context.js'
 import { WIND_UP_MS } from '../../src/run/ending/cancel.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
@@ -13,6 +14,33 @@ const cancelInSoak = (member: string) => {
     },
   }
   return { signal: controller.signal, listener }
+}
+
+/** The rollback takes 4 s, and the member is healthy 2.5 s later. `kind` is the signal that sets the policy. */
+const cancelWithSlowRollback = async (kind: AbortSignal) => {
+  const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
+  const { world } = run
+  const { signal, listener } = cancelInSoak('etcd-2')
+  let cancelledAt = NaN
+  signal.addEventListener('abort', () => (cancelledAt = world.now()))
+  let healthyAt = 0
+  const revert = async (member: string) => {
+    await world.revert(member)
+    await world.sleep(cancelledAt + 4000 - world.now())
+    healthyAt = world.now() + 2500
+  }
+  const observe = async () => {
+    const view = await world.observe()
+    const members = view.members.map((one) =>
+      world.now() < healthyAt && one.name === 'etcd-2' ? { ...one, ready: false } : one,
+    )
+    return { ...view, members }
+  }
+  const desired = { health: { timeoutMs: 3000 }, roll: {} }
+  const { cancelGraceMs, cancelDeadlineMs } = rollPolicy({ inputs: { desired }, signal: kind } as never)
+  const policy = { soakMs: 120_000, pollMs: 100, cancelGraceMs, cancelDeadlineMs }
+  const { facts } = await failureOf(go({ revert, observe }, policy, signal, listener))
+  return { state: facts.state, tookMs: world.now() - cancelledAt }
 }
 
 describe("a run that is cancelled during a member's soak time", () => {
@@ -30,29 +58,14 @@ describe("a run that is cancelled during a member's soak time", () => {
   })
 
   it('reports a slow rollback before the deadline for the report, although the member is not healthy yet', async () => {
-    const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
-    const { world } = run
-    const { signal, listener } = cancelInSoak('etcd-2')
-    let cancelledAt = NaN
-    signal.addEventListener('abort', () => (cancelledAt = world.now()))
-    let isStarting = false
-    const revert = async (member: string) => {
-      await world.revert(member)
-      await world.sleep(cancelledAt + 4000 - world.now())
-      isStarting = true
-    }
-    const observe = async () => {
-      const view = await world.observe()
-      const members = view.members.map((one) =>
-        isStarting && one.name === 'etcd-2' ? { ...one, ready: false } : one,
-      )
-      return { ...view, members }
-    }
-    const { facts } = await failureOf(
-      go({ revert, observe }, { soakMs: 120_000, pollMs: 100 }, signal, listener),
-    )
-    expect(facts.state).toContain('it was rolled back, but is not healthy yet')
-    expect(world.now() - cancelledAt).toBeLessThan(WIND_UP_MS)
+    const { state, tookMs } = await cancelWithSlowRollback(AbortSignal.abort())
+    expect(state).toContain('it was rolled back, but is not healthy yet')
+    expect(tookMs).toBeLessThan(WIND_UP_MS)
+  })
+
+  it('waits the whole health-timeout for a slowly rolled-back member after Ctrl-C at a terminal', async () => {
+    const { state } = await cancelWithSlowRollback(AbortSignal.abort({ isPatient: true }))
+    expect(state).toContain('it was rolled back and is healthy')
   })
 
   it('does not report a member as finished if its soak after a defragmentation was cut short', async () => {

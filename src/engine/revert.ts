@@ -200,10 +200,8 @@ export const awaitAndDescribeRevert = async (
   const { driver, policy, task, ids } = work
   const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version }
   const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {}
-  // A cancelled run ends after twice the grace period. A slow rollback must leave time for the report.
-  const reportAt = (work.cancelledAt ?? Infinity) + 1.5 * policy.cancelGraceMs
   const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
-    until: Math.min(driver.now() + policy.timeoutMs + policy.soakMs, reportAt),
+    until: driver.now() + policy.timeoutMs + policy.soakMs,
     ...steady,
     closely: [member],
     onCancel: 'shorten',

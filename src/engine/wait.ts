@@ -92,7 +92,11 @@ export const waitFor = async (
   const deadline = () => {
     if (work.cancelledAt === undefined || onCancel === 'stop') return until
     const from = onCancel === 'shorten' ? Math.max(began, work.cancelledAt) : work.cancelledAt
-    return Math.min(until, from + policy.cancelGraceMs)
+    return Math.min(
+      until,
+      from + policy.cancelGraceMs,
+      work.cancelledAt + (policy.cancelDeadlineMs ?? Infinity),
+    )
   }
   const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0)
   const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity)

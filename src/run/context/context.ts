@@ -149,6 +149,8 @@ export const rollListener = (
 const POLL_MS = 100
 /** The part of the 6 s after a cancel that the current member gets before it is reverted. */
 const CANCEL_GRACE_MS = 3000
+/** The rest of those 6 s is for the report. */
+const CANCEL_DEADLINE_MS = 4500
 /**
  * The limit for stopping the canary after a cancel. An unresponsive host must not use up the time for
  * reporting.
@@ -283,6 +285,9 @@ export const rollPolicy = ({ inputs: { desired }, signal }: Run): RollPolicy => 
   // The kind of cancel is known only once it arrives.
   get cancelGraceMs() {
     return mustHurry(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs)
+  },
+  get cancelDeadlineMs() {
+    return mustHurry(signal) ? CANCEL_DEADLINE_MS : undefined
   },
   allowDowntime: desired.roll.allowDowntime,
   hasBeforeHook: desired.roll.beforeMember !== '',
