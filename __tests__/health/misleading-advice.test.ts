@@ -162,6 +162,14 @@ describe('a member that advertises a loopback URL', () => {
     expect(found(verdictOn({ from: 'endpoints' }, advertising(LOOPBACK)))).toEqual([`settings ${urlOf(2)}`])
   })
 
+  it('is reported as not checked if no member returns the member list', () => {
+    const gaps = (...args: Parameters<typeof verdictOn>) =>
+      (verdictOn(...args).unchecked ?? []).filter(({ text }) => text.startsWith('the advertised client URLs'))
+    const answers = advertising(urlOf(2))
+    expect(gaps({}, answers)).toEqual([])
+    expect(gaps({}, { ...answers, members: { ok: false, reason: TIMEOUT } })).toHaveLength(1)
+  })
+
   it('gets no warning if it advertises its address too, or is checked on loopback', () => {
     expect(found(verdictOn({}, advertising(LOOPBACK, urlOf(2))))).toEqual([])
     const { endpoints } = withEndpoint(2, (one) => ({ ...one, endpoint: LOOPBACK }))

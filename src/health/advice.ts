@@ -75,14 +75,14 @@ export const SLOW_LOGIN_ADVICE =
 
 export const SLOW_LOGIN_STEP: NextStep = { next: SLOW_LOGIN_ADVICE, nextRun: runOf('diagnose') }
 
-export const CUT_OFF_ADVICE =
-  'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
+/** Returns the advice for a member that runs, but sees no leader. */
+export const adviceOnNoLeader = (othersHaveLeader: boolean): string =>
+  othersHaveLeader
+    ? 'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
+    : 'start the members that are down, and check the peer port between the others'
 
 /** `endpoints` are all that were checked, because a healthy one rules out some causes. */
 type Surroundings = AdviceContext & Pick<HealthVerdict, 'endpoints'>
-
-const NO_LEADER_ADVICE =
-  'check that a majority of the members is running, and that they reach each other on the peer port'
 
 /** Nobody can read the journal of a host that is off, so such hosts get different advice. */
 export const adviceOnDownMembers = (
@@ -94,7 +94,7 @@ export const adviceOnDownMembers = (
   const leaderless = problems.filter(({ symptom }) => symptom === 'no-leader')
   // A member that reports this is running, so its service is not the problem.
   if (down.length > 0 && leaderless.length >= down.length)
-    return { next: endpoints.some(({ isLeader }) => isLeader) ? CUT_OFF_ADVICE : NO_LEADER_ADVICE }
+    return { next: adviceOnNoLeader(endpoints.some(({ isLeader }) => isLeader)) }
   const areOff = down.map(({ symptom }) => symptom === 'host-unreachable')
   const onJournals = 'check systemctl status and journalctl of the'
   if (askedFrom === 'runner')

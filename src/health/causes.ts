@@ -18,7 +18,7 @@ import {
 import { joinSteps } from '../failure.js'
 import { count } from '../text.js'
 import { formatAge } from '../time/format.js'
-import { CUT_OFF_ADVICE } from './advice.js'
+import { adviceOnNoLeader } from './advice.js'
 import type { HealthFinding, ReportedFinding } from './finding.js'
 import { findingAmong } from './metrics.js'
 import { isWeighty, RECOVER } from './rules/database.js'
@@ -68,6 +68,7 @@ const outageCauses = (
     found.find((one) => one.kind === kind && one.members.includes(name))?.cause
   const isLeaderless = ({ name, role }: MemberExamined): boolean =>
     role === 'no leader' || reported('no-leader', name) !== undefined
+  const hasLeader = members.some(({ role }) => role === 'leader')
   const isSilent = ({ role }: MemberExamined): boolean => role === 'down' || role === 'unknown'
   return [
     ...findingAmong(
@@ -76,9 +77,7 @@ const outageCauses = (
       (names) => ({
         kind: 'no-leader',
         cause: `there is no leader for ${names}, so no write succeeds there`,
-        next: members.some(({ role }) => role === 'leader')
-          ? CUT_OFF_ADVICE
-          : 'start the members that are down, and check the peer port between the others; the health operation shows the ways back from a lost quorum',
+        next: `${adviceOnNoLeader(hasLeader)}${hasLeader ? '' : '; the health operation shows the ways back from a lost quorum'}`,
       }),
     ),
     ...findingAmong(

@@ -1,7 +1,7 @@
 import { groupBy } from '../../cluster/group-by.js'
 import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { runOf } from '../../failure.js'
-import { CUT_OFF_ADVICE, diagnoseSlowness } from '../advice.js'
+import { adviceOnNoLeader, diagnoseSlowness } from '../advice.js'
 import { type HealthFinding, memberCause } from '../finding.js'
 import { clusterErrors, clusterRule, gapIfSilent, NOT_AT_METRICS_PORT, type RuleInput } from '../rule.js'
 import { knownSignal } from '../signal.js'
@@ -68,9 +68,7 @@ export const ONE_LEADER = clusterRule({
             members: [members[index]!.name],
             ...memberCause(describeEndpoint(from), 'sees no leader'),
             symptom: 'no-leader',
-            next: state.endpoints.some(({ isLeader }) => isLeader)
-              ? CUT_OFF_ADVICE
-              : 'start the members that are down, and check the peer port between the others',
+            next: adviceOnNoLeader(state.endpoints.some(({ isLeader }) => isLeader)),
           }
         : [],
     )

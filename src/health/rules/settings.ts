@@ -2,8 +2,8 @@ import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { groupBy } from '../../cluster/group-by.js'
 import { bareHost, urlHostname } from '../../cluster/member.js'
 import type { HealthFinding } from '../finding.js'
-import { clusterRule, type HealthRule, memberRule } from '../rule.js'
-import { knownSignal } from '../signal.js'
+import { clusterRule, type HealthRule, memberRule, NOT_AT_METRICS_PORT } from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
 
 export const SAFE_SETTINGS: HealthRule = memberRule({
   kind: 'settings',
@@ -27,23 +27,24 @@ export const ADVERTISES_OWN_ADDRESS = clusterRule({
   kind: 'settings',
   title: 'Every member advertises a URL that other hosts can use',
   subject: 'the advertised client URLs',
-  signal: ({ members, state }) => {
-    const hidden = members.flatMap(({ name, health: { memberId, endpoint } }) => {
-      const urls = state.members.find(({ id }) => id === memberId)?.clientUrls ?? []
-      return urls.length > 0 && urls.every(isLoopbackUrl) && !isLoopbackUrl(endpoint)
-        ? { name, endpoint, urls }
-        : []
-    })
-    return hidden.length > 0 ? knownSignal(hidden) : undefined
+  signal: ({ ports, state }) => {
+    if (ports) return NOT_AT_METRICS_PORT
+    return state.members.length > 0
+      ? knownSignal(state.members)
+      : expectedGap('no member returns the member list')
   },
-  evaluate: (hidden) =>
-    hidden.map(({ name, endpoint, urls }) => ({
-      kind: 'settings',
-      severity: 'warning',
-      members: [name],
-      cause: `${name} advertises only ${urls.join(', ')}, so clients on other hosts that use the member list cannot reach it`,
-      next: `set its --advertise-client-urls to an address that they reach, such as ${endpoint}; the deploy operation corrects a unit that it has written`,
-    })),
+  evaluate: (listed, { members }) =>
+    members.flatMap(({ name, health: { memberId, endpoint } }): HealthFinding | [] => {
+      const urls = listed.find(({ id }) => id === memberId)?.clientUrls ?? []
+      if (urls.length === 0 || !urls.every(isLoopbackUrl) || isLoopbackUrl(endpoint)) return []
+      return {
+        kind: 'settings',
+        severity: 'warning',
+        members: [name],
+        cause: `${name} advertises only ${urls.join(', ')}, so clients on other hosts that use the member list cannot reach it`,
+        next: `set its --advertise-client-urls to an address that they reach, such as ${endpoint}; the deploy operation corrects a unit that it has written`,
+      }
+    }),
 })
 
 /** Listeners that are not advertised go unnoticed. */
