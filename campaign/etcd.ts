@@ -23,7 +23,13 @@ const stream = (
 ): Promise<void> =>
   grpcStream(session, { method, body: encode(request), ms }, (answer) => take(decode(answer)))
 
-const ask = async (session: ClientHttp2Session, method: string, request: Fields, ms: number) => {
+/** Makes one call on a session that other calls may share, and returns the response. Throws if it fails. */
+export const ask = async (
+  session: ClientHttp2Session,
+  method: string,
+  request: Fields,
+  ms: number,
+): Promise<Message> => {
   const answers: Message[] = []
   await stream(session, { method, request, ms }, (answer) => answers.push(answer))
   return answers[0]!
