@@ -334,11 +334,12 @@ inputs:
   max-write-gap:
     description: >-
       Stops a rolling restart before the next member if writes were interrupted for longer than this, for example `2s`.
-      Requires `canary`. There is no limit by default.
+      Requires `canary`. The limit does not apply to the snapshot and upload before the restarts. There is no limit by
+      default.
   canary:
     description: >-
-      Runs a write probe during rolling restarts. The probe repeatedly writes a leased key and measures the longest
-      interval without a successful write. Default: `true`.
+      Runs a write probe during rolling restarts and their preparation. The probe repeatedly writes a leased key and
+      measures the longest interval without a successful write. Default: `true`.
   before-member:
     description: >-
       Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed or
@@ -573,7 +574,9 @@ outputs:
       shows; see `stop-after`. `[]` if none does. `null` if the run failed, or if the plan cannot show the whole run.
       Empty for other operations.
   max-write-gap-ms:
-    description: Longest interval without a successful write during the restarts, in milliseconds; see `canary`.
+    description: >-
+      Longest interval without a successful write during the restarts and their preparation, in milliseconds; see
+      `canary`.
   failed-writes:
     description: Number of failed writes of the write probe; see `canary`.
   snapshot:

@@ -175,8 +175,8 @@ inputs:
     `true`：当 `version` 要求时，允许 `deploy` 回退一个次版本（从 3.7 到 3.6，或从 3.6 到 3.5）。它只针对一次运行，不能写在 `etcd-clusters.yml` 中。
   soak: 每个成员需要持续健康多久，才会开始处理下一个，例如 `5s`。
   stop-after: 分阶段发布变更：填成员数量或 `all-but-one`。达到所需版本和配置的成员数满足该值后，`deploy` 即成功，不再重启其他成员。该值是总数，因此重复运行不会产生变更，改小也不会回退。默认变更全部成员。
-  max-write-gap: 写入中断超过此值时，滚动更新在处理下一个成员之前停止，例如 `2s`。需要启用 `canary`。默认不限制。
-  canary: '`true`：在滚动更新期间持续写入一个带租约的 key，并测量最长写入中断时间。'
+  max-write-gap: 写入中断超过此值时，滚动更新在处理下一个成员之前停止，例如 `2s`。需要启用 `canary`。此限制不适用于重启前的快照和上传。默认不限制。
+  canary: '`true`：在滚动更新及其准备阶段持续写入一个带租约的 key，并测量最长写入中断时间。'
   before-member: >-
     在每个成员重启、主机重启、碎片整理、加入、移除或迁移之前，在 runner 上执行的 shell 命令，例如从负载均衡器摘除该成员。环境变量中有
     `ETCD_DEPLOY_MEMBER`、`ETCD_DEPLOY_ENDPOINT`、`ETCD_DEPLOY_VERSION` 和 `ETCD_DEPLOY_STEP`（`roll`、`reboot`、`defrag`、`join`、`remove`、`move` 或 `restore`）。最长执行 10
@@ -273,7 +273,7 @@ outputs:
 
   # 滚动更新
   remaining: JSON 列表：`deploy` 之后（对 `plan` 而言是执行该计划之后）仍需变更的成员；见 `stop-after`。没有则为 `[]`。运行失败或计划无法显示完整过程时为 `null`。其他操作为空。
-  max-write-gap-ms: 滚动更新期间的最长写入中断时间，毫秒；见 `canary`。
+  max-write-gap-ms: 滚动更新及其准备阶段的最长写入中断时间，毫秒；见 `canary`。
   failed-writes: 写入探测失败的次数。
   snapshot: 快照在主机上的路径；使用 `endpoints` 时为空。
   snapshot-sha256: 快照的 SHA-256。

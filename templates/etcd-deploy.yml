@@ -299,11 +299,12 @@ spec:
       default: ""
     max-write-gap:
       description: Stops a rolling restart before the next member if writes were interrupted for longer than this, for example
-        `2s`. Requires `canary`. There is no limit by default.
+        `2s`. Requires `canary`. The limit does not apply to the snapshot and upload before the restarts. There is no
+        limit by default.
       default: ""
     canary:
-      description: "Runs a write probe during rolling restarts. The probe repeatedly writes a leased key and measures the
-        longest interval without a successful write. Default: `true`."
+      description: "Runs a write probe during rolling restarts and their preparation. The probe repeatedly writes a leased key
+        and measures the longest interval without a successful write. Default: `true`."
       default: ""
     before-member:
       description: Shell command to run on the runner before each member is restarted, rebooted, defragmented, added, removed

@@ -2,19 +2,16 @@ import fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { type Canary, canaryInterval, type CanaryOptions, startCanary } from '../../src/apply/canary.js'
 import {
-  type Canary,
-  canaryInterval,
-  type CanaryOptions,
   writeGapSoFar,
   newWriteGaps,
   withTurnGapReset,
-  startCanary,
   longestGapInTurn,
   withAcknowledgedWrite,
   withFailedWrite,
   type WriteGaps,
-} from '../../src/apply/canary.js'
+} from '../../src/apply/write-gaps.js'
 
 const running: Canary[] = []
 afterEach(() => Promise.all(running.splice(0).map((canary) => canary.stop())))
@@ -102,6 +99,43 @@ describe('the write probe that runs during a rolling restart', () => {
       if (how === 'hangs') expect(canary.gap().longestMs).toBeGreaterThanOrEqual(195)
     },
   )
+
+  it('reports a gap that began during the preparation, but does not count it toward max-write-gap', async () => {
+    const { endpoints, members } = cluster(2)
+    const canary = await begin({ endpoints })
+    for (const member of members) member.how = 'hangs'
+    await vi.waitFor(() => expect(canary.gap().longestMs).toBeGreaterThan(100), 10_000)
+    canary.endPreparation()
+    await vi.waitFor(() => expect(canary.gap().longestMs).toBeGreaterThan(500), 10_000)
+    expect(canary.limitedGap()).toBeUndefined()
+
+    for (const member of members) member.how = 'well'
+    await vi.waitFor(() => expect(canary.limitedGap()).toBeDefined(), 10_000)
+    for (const member of members) member.how = 'refuses'
+    await vi.waitFor(() => expect(canary.limitedGap()?.longestMs).toBeGreaterThan(50), 10_000)
+  })
+
+  it('ignores the time in which its writes wait behind an upload, but not a later stall of etcd', async () => {
+    const { endpoints, members } = cluster(2)
+    const canary = await begin({ endpoints })
+    let queue = Promise.resolve()
+    let drain = () => {}
+    await canary.beginPreparation(() => queue)
+    queue = new Promise((resolve) => (drain = resolve))
+    for (const member of members) member.how = 'hangs'
+    await vi.waitFor(() => expect(canary.ignoredMs()).toBeGreaterThan(1500), 10_000)
+    for (const member of members) member.how = 'well'
+    const written = () => members[0]!.puts + members[1]!.puts
+    const before = written()
+    await vi.waitFor(() => expect(written()).toBeGreaterThan(before + 1), 10_000)
+    drain()
+    expect(canary.gap().failed).toBe(0)
+    expect(canary.gap().longestMs).toBeLessThan(canary.ignoredMs() / 2)
+
+    for (const member of members) member.how = 'hangs'
+    await vi.waitFor(() => expect(canary.gap().failed).toBeGreaterThan(1), 20_000)
+    expect(canary.gap().longestMs).toBeGreaterThan(400)
+  })
 
   it('counts a write that no member accepts as failed, and keeps extending the open gap', async () => {
     const { endpoints, members } = cluster(2)
@@ -250,7 +284,7 @@ describe("gaps between the write probe's successful writes", () => {
 
   it('failed writes do not end a gap', () => {
     const gaps = withFailedWrite(withAcknowledgedWrite(newWriteGaps(0), 10))
-    expect(writeGapSoFar(gaps, 510)).toEqual({ longestMs: 500, failed: 1 })
+    expect(writeGapSoFar(gaps, 510)).toEqual({ longestMs: 500, from: 10, failed: 1 })
   })
 
   it("the longest gap during each member's restart is tracked separately, including overlapping gaps", () => {

@@ -87,6 +87,59 @@ describe.each(Object.entries(WORLDS))(
   },
 )
 
+describe('the write probe during the preparation', () => {
+  const eventsOf = async (choose: (stages: readonly Stage[]) => readonly Stage[], failsIn = '') => {
+    const events: string[] = []
+    await recorded(WORLDS['a rolling restart']!, choose, {
+      preparationProbe: {
+        start: async () => void events.push('start'),
+        stop: async () => void events.push('stop'),
+      },
+      part: (title) => {
+        events.push(title)
+        return title === failsIn ? Promise.reject(new Error('failed')) : Promise.resolve(undefined as never)
+      },
+    }).catch(() => events.push('failed'))
+    return events
+  }
+  const only =
+    (...kinds: readonly StageKind[]) =>
+    (stages: readonly Stage[]) =>
+      stages.filter(({ kind }) => kinds.includes(kind))
+
+  it('starts before the preparation and keeps running into the rolling restart', async () => {
+    expect(await eventsOf(only('staging', 'roll'))).toEqual([
+      'start',
+      'Prepare the change',
+      'Roll 2 members',
+      'stop',
+    ])
+  })
+
+  it('stops before the member list changes', async () => {
+    const removal = { kind: 'remove', items: [{ member: w.names[1] }] } as unknown as Stage
+    expect((await eventsOf((stages) => [...only('staging', 'roll')(stages), removal])).slice(0, 4)).toEqual([
+      'start',
+      'Prepare the change',
+      'stop',
+      'Remove 1 member',
+    ])
+  })
+
+  it('stops if the preparation fails', async () => {
+    expect(await eventsOf(only('staging', 'roll'), 'Prepare the change')).toEqual([
+      'start',
+      'Prepare the change',
+      'stop',
+      'failed',
+    ])
+  })
+
+  it('does not start if no member is restarted', async () => {
+    expect(await eventsOf(only('staging'))).toEqual(['Prepare the change'])
+  })
+})
+
 describe('applying a plan', () => {
   it('marks the run as changed for steps that change hosts, but not for read-only or bookkeeping steps', async () => {
     const touched = async (world: Observed, kinds: readonly StageKind[]): Promise<number> => {

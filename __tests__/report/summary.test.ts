@@ -186,6 +186,14 @@ describe('the plan in the summary', () => {
   })
 })
 
+it.each([
+  [{ member: 'etcd-2', phase: 'hand over' }, '(etcd-2: transferring leadership; limit 1.0 s)'],
+  [{ member: '', phase: 'preparation' }, '(preparing the change; limit 1.0 s for the restarts)'],
+] as const)('the summary names the phase of the longest write gap: %j', (during, text) => {
+  const writeGap = { longestMs: 20, during, failed: 0, limitMs: 1000 }
+  expect(pageOf({ ...rolled(3), writeGap })).toContain(`20 ms** ${text} ·`)
+})
+
 it('the summary shows the longest write gap and the location of the snapshot', () => {
   const page = pageOf(rolled(3))
   expect(page.split('\n')[2]).toBe(

@@ -5,6 +5,18 @@ import type { WriteGap } from '../engine/port.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
 import { waitAtMost, rejectIfLate } from '../time/abort.js'
+import { type Congestion, watchCongestion } from './congestion.js'
+import {
+  type LongestGap,
+  longestGapInTurn,
+  newWriteGaps,
+  withAcknowledgedWrite,
+  withFailedWrite,
+  withIgnoredTime,
+  withTurnGapReset,
+  writeGapSoFar,
+  type WriteGaps,
+} from './write-gaps.js'
 
 /** A member that the canary can write through. */
 export interface CanaryEndpoint {
@@ -143,54 +155,6 @@ class LeasedKey {
   }
 }
 
-/**
- * The pauses between acknowledged writes, in milliseconds of a monotonic clock. A write counts as failed only
- * if every endpoint was tried, which is what the user of a client with failover sees.
- */
-export interface WriteGaps {
-  /** Time of the last acknowledgement, or of the start if there was none yet. */
-  readonly lastAt: number
-  /** The longest time between two acknowledgements, not counting the gap that is still open. */
-  readonly longestMs: number
-  /** The longest such time since the current member's turn began. */
-  readonly turnMs: number
-  readonly failed: number
-}
-
-export const newWriteGaps = (now: number): WriteGaps => ({
-  lastAt: now,
-  longestMs: 0,
-  turnMs: 0,
-  failed: 0,
-})
-
-export const withAcknowledgedWrite = (gaps: WriteGaps, now: number): WriteGaps => ({
-  ...gaps,
-  lastAt: Math.max(gaps.lastAt, now),
-  longestMs: Math.max(gaps.longestMs, now - gaps.lastAt),
-  turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
-})
-
-export const withFailedWrite = (gaps: WriteGaps): WriteGaps => ({ ...gaps, failed: gaps.failed + 1 })
-
-/**
- * Resets the longest write gap that is counted per member, when the work moves on to the next member. A gap
- * that is still open counts for both members.
- */
-export const withTurnGapReset = (gaps: WriteGaps): WriteGaps => ({ ...gaps, turnMs: 0 })
-
-/**
- * Returns the longest pause between the canary's writes since the work on the current member began, in
- * milliseconds. It includes the pause that is still open.
- */
-export const longestGapInTurn = ({ lastAt, turnMs }: WriteGaps, now: number): number =>
-  Math.max(turnMs, now - lastAt)
-
-export const writeGapSoFar = ({ lastAt, longestMs, failed }: WriteGaps, now: number): WriteGap => ({
-  longestMs: Math.max(longestMs, now - lastAt),
-  failed,
-})
-
 const EVERY_MS = 25
 
 /**
@@ -216,7 +180,14 @@ export interface CanaryOptions {
 
 export interface Canary {
   /** Returns the current figures, or the final ones after `stop`. */
-  gap(): WriteGap
+  gap(): LongestGap
+  /** Like `gap`, but without the gaps that began before `endPreparation`. `max-write-gap` limits this one. */
+  limitedGap(): WriteGap | undefined
+  /** Until `endPreparation`, ignores the times at which `ping` is late; see congestion.ts. */
+  beginPreparation(ping: () => Promise<unknown>): Promise<void>
+  endPreparation(): void
+  /** Returns the total of the ignored times, in milliseconds. */
+  ignoredMs(): number
   /** Returns the longest gap since the previous call, in milliseconds. */
   turn(): number
   /**
@@ -254,15 +225,30 @@ export const startCanary = async ({
   }
 
   let gaps = newWriteGaps(performance.now())
+  let limited: WriteGaps | undefined = gaps
   let wake = (): void => {}
   const clock = (): number => stoppedAt ?? performance.now()
+  let congestion: Congestion | undefined
+  let ignoredMs = 0
+  /** Takes the congestion since the last call out of the open gap, and returns whether there was any. */
+  const ignoreCongestion = (): boolean => {
+    const newMs = (congestion?.totalMs() ?? 0) - ignoredMs
+    ignoredMs += newMs
+    gaps = withIgnoredTime(gaps, newMs, clock())
+    return newMs > 0
+  }
   const loop = async (): Promise<void> => {
     while (stoppedAt === undefined) {
       const began = performance.now()
       key.renewWhenDue()
       const acknowledged = await key.write()
       if (stoppedAt !== undefined) return
-      gaps = acknowledged ? withAcknowledgedWrite(gaps, performance.now()) : withFailedWrite(gaps)
+      const wasCongested = ignoreCongestion()
+      const now = performance.now()
+      if (acknowledged) {
+        gaps = withAcknowledgedWrite(gaps, now)
+        limited = withAcknowledgedWrite(limited ?? newWriteGaps(now), now)
+      } else if (!wasCongested) gaps = withFailedWrite(gaps)
       const restMs = Math.max(0, began + everyMs - performance.now())
       await new Promise<void>((resolve) => {
         wake = resolve
@@ -275,6 +261,13 @@ export const startCanary = async ({
     kind: 'running',
     canary: {
       gap: () => writeGapSoFar(gaps, clock()),
+      limitedGap: () => limited && writeGapSoFar(limited, clock()),
+      beginPreparation: async (ping) => void (congestion = await watchCongestion(ping)),
+      endPreparation: () => {
+        congestion?.stop()
+        limited = undefined
+      },
+      ignoredMs: () => ignoredMs,
       turn: () => {
         const ms = longestGapInTurn(gaps, clock())
         gaps = withTurnGapReset(gaps)
@@ -283,6 +276,8 @@ export const startCanary = async ({
       stop: async () => {
         if (stoppedAt !== undefined) return
         stoppedAt = performance.now()
+        congestion?.stop()
+        ignoreCongestion()
         wake()
         await waitAtMost(Promise.allSettled([looping, key.settled()]), tryMs)
         await key.remove()

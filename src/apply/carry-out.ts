@@ -180,6 +180,9 @@ export const removeAbandonedFiles = async ({
   )
 }
 
+const isRoll = ({ kind }: Stage): boolean => kind === 'roll'
+const isPreparation = ({ kind }: Stage): boolean => ['snapshot', 'staging', 'enable-downgrade'].includes(kind)
+
 const STARTS_MEMBERS: readonly (keyof Contexts)[] = ['deploy', 'restart', 'reboot', 'restore']
 
 /**
@@ -200,9 +203,18 @@ export const carryOut = async <O extends keyof Contexts>(
     if (touchedBy(stage).length > 0) context.markChanged(stage)
     return call(stage)
   }
-  for (const chapter of chaptersOf(operation)) {
-    const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
-    if (planned.length > 0) await carryOutChapter(chapter, planned, context, execute)
+  const probe = stages.some(isRoll) ? context.preparationProbe : undefined
+  try {
+    for (const chapter of chaptersOf(operation)) {
+      const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
+      if (planned.length === 0) continue
+      // The roll takes the probe over. Other work may change the members through which it writes.
+      if (planned.some(isPreparation)) await probe?.start()
+      else if (!planned.some(isRoll)) await probe?.stop()
+      await carryOutChapter(chapter, planned, context, execute)
+    }
+  } finally {
+    await probe?.stop()
   }
   await resumeDependentsAfterStages(stages, context)
   if (STARTS_MEMBERS.includes(operation)) await recordWhatMembersLoaded(stages, context)

@@ -59,6 +59,14 @@ export interface HostContext extends MemberAtSite {
   readonly unit: () => PlannedUnit
 }
 
+/** The write probe before a rolling restart. The next engine takes it over, unless it was stopped. */
+export interface PreparationProbe {
+  /** Does nothing if the probe runs already. */
+  start(): Promise<void>
+  /** Reports the probe's figures. Does nothing if it does not run. */
+  stop(): Promise<void>
+}
+
 /** What the stages of every operation get. carry-out.ts says which operation gives more. */
 export interface StageContext {
   readonly desired: TargetState
@@ -86,6 +94,8 @@ export interface StageContext {
   readonly markChanged: (stage: Stage) => void
   /** Aborted when the run is cancelled. */
   readonly signal: AbortSignal
+  /** Absent for an operation that restarts no member. */
+  readonly preparationProbe?: PreparationProbe
 }
 
 /** The context of a step that was planned from an observation of the hosts and the cluster. */

@@ -3,7 +3,7 @@ import type { DestroyAsked, Restored, SnapshotListing } from '../cluster/data/sn
 import type { MemberStatus } from '../cluster/observed.js'
 import type { OperationWord } from '../cluster/operations.js'
 import type { MemberEvidence } from '../cluster/roll/history.js'
-import type { MemberSeen, PhaseSpan, RollProgress } from '../cluster/roll/phase.js'
+import type { MemberSeen, PhaseSpan, RollPhase, RollProgress } from '../cluster/roll/phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { Diagnosis } from '../cluster/status/diagnosis.js'
 import type { ReportedFailure } from '../failure.js'
@@ -37,10 +37,19 @@ export interface CommitLatency {
   readonly isUpperBound?: boolean
 }
 
-/** The measurements of the canary, which writes throughout a roll. */
+/** A phase of the work on a member, or on the whole cluster if `member` is empty. */
+export interface MemberPhase {
+  readonly member: string
+  /** `preparation` is the snapshot and the upload before a rolling restart. */
+  readonly phase: RollPhase | 'preparation'
+}
+
+/** The measurements of the canary, which writes throughout a roll and its preparation. */
 export interface WriteGap {
   /** Longest time without a successful write, milliseconds. */
   readonly longestMs: number
+  /** The phase in which most of that time passed. */
+  readonly during?: MemberPhase | undefined
   /** Writes that failed. */
   readonly failed: number
   /** The value of `max-write-gap` in milliseconds; absent if there is no limit. */

@@ -98,6 +98,20 @@ const stayAliveOnData = (client: Client, sock: Duplex): void => {
   sock.on('data', resetKeepalive)
 }
 
+interface GlobalRequests {
+  readonly _callbacks: (() => void)[]
+  readonly _protocol: { ping(): void }
+}
+
+/** Sends a keepalive, and resolves with its response or the end of the connection. ssh2 has no public API. */
+export const ping = (connection: Connection): Promise<void> =>
+  new Promise((resolve) => {
+    if (connection.lost() !== undefined) return resolve()
+    const { _callbacks: callbacks, _protocol: protocol } = connection.client as unknown as GlobalRequests
+    callbacks.push(() => resolve())
+    protocol.ping()
+  })
+
 /**
  * Connects to a host, verifies its host key, and logs in. Rejects with TroubleError. A private key without a
  * certificate is first sent with its signature straight away, which saves two round trips. If that login

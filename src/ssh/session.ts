@@ -5,7 +5,7 @@ import { Failure, withoutStop, errorSentence } from '../failure.js'
 import { visibleLine } from '../text.js'
 import type { Credentials } from './agent.js'
 import { connectFailure } from './connect-failure.js'
-import { connect, type ConnectRequest, type Connection } from './connect.js'
+import { connect, type ConnectRequest, type Connection, ping } from './connect.js'
 import { batchWrites, type Dial, dialDirect, dialByCommand, type Proxy } from './dial.js'
 import { type Exchange, type ExecContext, runRemoteCommand, tryRemoteCommand } from './exec.js'
 import { openTcpOver } from './forward.js'
@@ -215,6 +215,7 @@ export const openSessionOver = async (
     member,
     target: name,
     openTcp: (address, port, timeoutMs) => openTcpOver(connection, address, port, timeoutMs),
+    ping: () => ping(connection),
     reconnect: async () => {
       await context.pool.close()
       connection = await logIn()

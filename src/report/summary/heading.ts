@@ -8,6 +8,7 @@ import { formatDuration } from '../../time/format.js'
 import { headline, healthLine } from '../lines.js'
 import { block, escapeMarkdown, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
+import { describePhase } from '../phases.js'
 
 /**
  * Renders the top of the page: the result in one line, and below it the longest pause in writes or the
@@ -23,11 +24,15 @@ export const totalMs = ({ timings }: Outcome): number => timings.reduce((sum, { 
 
 const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   if (outcome.writeGap === undefined) return []
-  const { longestMs, failed, limitMs } = outcome.writeGap
-  const limit = limitMs === undefined ? '' : ` (limit ${formatDuration(limitMs)})`
+  const { longestMs, during, failed, limitMs } = outcome.writeGap
+  const applies = during?.phase === 'preparation' ? ' for the restarts' : ''
+  const notes = [
+    ...(during ? [escapeMarkdown(describePhase(during))] : []),
+    ...(limitMs === undefined ? [] : [`limit ${formatDuration(limitMs)}${applies}`]),
+  ].join('; ')
   const figures = [
     `Took ${formatDuration(totalMs(outcome))}`,
-    `**longest write gap ${formatDuration(Math.ceil(longestMs))}**${limit}`,
+    `**longest write gap ${formatDuration(Math.ceil(longestMs))}**${notes && ` (${notes})`}`,
     failed === 0 ? 'no failed writes' : count(failed, 'failed write'),
   ]
   return [block(figures.join(' · '))]

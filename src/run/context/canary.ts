@@ -22,24 +22,24 @@ const ETCDCTL_TIMEOUT_MS = 2000
 /**
  * Starts the canary, which keeps writing a key through every member to measure pauses in writes. `places`
  * adds the old addresses of members that will move. The sessions must survive a cancel, so that the key can
- * be removed. If the canary cannot write, logs why and returns undefined; the run goes on.
+ * be removed. If the canary cannot write, returns a sentence that says why.
  */
 export const beginCanary = async (
   run: Run,
   sites: readonly Site[],
   tls: ForwardedTls | undefined,
-  places: readonly Member[] = [],
-): Promise<Canary | undefined> => {
+  places: readonly Member[],
+): Promise<Canary | string | undefined> => {
   const members = [...memberSites({ members: places }, sites), ...memberSites(run.inputs.desired, sites)]
   if (members.length === 0) return undefined
   const first: CanaryStart = gatewayIsOff(run.inputs.desired)
     ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
     : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired))
-  if (first.kind !== 'unusable') return canaryOrLogReason(run, first)
+  if (first.kind !== 'unusable') return canaryOrReason(first)
   run.ci.info(
     `The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
   )
-  return canaryOrLogReason(run, await startEtcdctlCanary(members))
+  return canaryOrReason(await startEtcdctlCanary(members))
 }
 
 const startGatewayCanary = async (
@@ -75,12 +75,9 @@ const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart
   return startCanary({ endpoints, ...BY_ETCDCTL })
 }
 
-const canaryOrLogReason = (run: Run, start: CanaryStart): Canary | undefined => {
+const canaryOrReason = (start: CanaryStart): Canary | string => {
   if (start.kind === 'running') return start.canary
-  run.ci.info(
-    start.kind === 'denied'
-      ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
-      : `No write probe, so the write gap is not measured: ${start.reason}`,
-  )
-  return undefined
+  return start.kind === 'denied'
+    ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
+    : `No write probe, so the write gap is not measured: ${start.reason}`
 }

@@ -1,11 +1,12 @@
 import type { Canary } from '../../apply/canary.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
 import { sshDriver } from '../../apply/ssh-driver.js'
+import { rollTask } from '../../apply/tasks.js'
 import { sshTurnMarkers } from '../../apply/turn-markers.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { PhaseSpan, RollPhase } from '../../cluster/roll/phase.js'
+import type { PhaseSpan } from '../../cluster/roll/phase.js'
 import { type Engine, ROLL_RULES } from '../../engine/engine.js'
 import type { RollListener, RollPolicy, RollTask, TurnMarkers } from '../../engine/port.js'
 import { RollFailure } from '../../engine/stop.js'
@@ -17,49 +18,18 @@ import type { Site } from '../../host/site.js'
 import { openGateways } from '../../observe/gateway.js'
 import { keptLoopback } from '../../observe/loopback.js'
 import type { PlannedUnit, ReadyPlan } from '../../plan/plan.js'
+import { membersIn } from '../../plan/stage.js'
+import { describePhase } from '../../report/phases.js'
 import { turnLine } from '../../report/turn.js'
 import { encryptStream } from '../../runner/files.js'
-import { count } from '../../text.js'
-import { mustHurry, waitAtMost } from '../../time/abort.js'
-import { formatDuration, formatTimeOfDay } from '../../time/format.js'
+import { mustHurry } from '../../time/abort.js'
+import { formatTimeOfDay } from '../../time/format.js'
 import { clientTls } from '../certificates/client-tls.js'
 import { showLastStart } from '../ending/why-it-failed.js'
 import { type Run, runFor } from '../run.js'
-import { beginCanary } from './canary.js'
 import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
 import { makeMaterials } from './materials.js'
-
-/** The progress text of each phase, shown after the member's name. */
-const PHASE_DESCRIPTIONS: Readonly<Record<RollPhase, string>> = {
-  'earlier run': 'confirming or rolling back the change of an earlier run',
-  gate: 'checking that all others are healthy before it is stopped',
-  'before-member': 'running before-member',
-  'hand over': 'transferring leadership',
-  arm: 'starting the rollback timer',
-  swap: 'replacing its files',
-  restart: 'restarting',
-  reboot: 'rebooting its host',
-  defragment: 'defragmenting its database',
-  add: 'being added as a learner',
-  start: 'being started for the first time',
-  'catch up': 'catching up with the leader',
-  promote: 'being promoted to a voter',
-  remove: 'being removed from the member list',
-  move: 'being moved',
-  prove: 'checking with new connections that its new certificate is accepted',
-  join: 'waiting for it to become healthy',
-  soak: 'checking that it stays healthy',
-  'compare health': 'checking that its restart caused no new problem',
-  confirm: 'confirming',
-  'gate after': 'checking that all are healthy',
-  'after-member': 'running after-member',
-  'other services': 'waiting for the services that stopped with it',
-  revert: 'being rolled back',
-  look: 'checking all members',
-  choose: 'waiting until it is safe to continue with the next member',
-  'compare data': "comparing the members' data",
-  'whole cluster': 'waiting until the whole cluster is healthy',
-}
+import { preparationProbe, startWriteProbe, type WriteProbe } from './write-probe.js'
 
 interface Turn {
   readonly name: string
@@ -107,7 +77,7 @@ export const rollListener = (
       switchTurn(member)
       if (phase === 'restart')
         wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === ''
-      doing = `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`
+      doing = describePhase({ member, phase })
       run.live.clear()
       run.live.set(doing)
     },
@@ -151,11 +121,6 @@ const POLL_MS = 100
 const CANCEL_GRACE_MS = 3000
 /** The rest of those 6 s is for the report. */
 const CANCEL_DEADLINE_MS = 4500
-/**
- * The limit for stopping the canary after a cancel. An unresponsive host must not use up the time for
- * reporting.
- */
-const CANARY_STOP_MS = 1200
 
 export interface EngineHosts {
   readonly observed: Observed
@@ -172,11 +137,13 @@ export interface EngineHosts {
   readonly places?: readonly Member[]
   /** Members of the task that are down and are not queried. */
   readonly gone?: readonly Member[] | undefined
+  /** The write probe, if it has been running since the preparation. */
+  readonly prepared?: WriteProbe | undefined
 }
 
 /**
- * Runs an engine on the real hosts, with the user's member hooks, and records its progress. The canary
- * measures writes unless it is off, there is no quorum, or a database is nearly full. Throws RollFailure.
+ * Runs an engine on the real hosts, with the user's member hooks, and records its progress. Throws
+ * RollFailure.
  */
 export const runEngine = async <T>(
   run: Run,
@@ -189,6 +156,7 @@ export const runEngine = async <T>(
     requestMs,
     places = [],
     gone = [],
+    prepared,
   }: EngineHosts,
   task: RollTask,
   engine: Engine<T>,
@@ -199,15 +167,8 @@ export const runEngine = async <T>(
   const tls = await clientTls(run, memberCas, all)
   const gateways = openGateways(desired, cleanupSites, tls)
   const loopbacks = new Map(cleanupSites.map((site) => [site.member, keptLoopback(site)]))
-  // Without a quorum no member accepts writes.
-  const writes = desired.roll.canary && task.clusterId !== ''
-  const { full = [] } = task
-  if (writes && full.length > 0) {
-    run.ci.info(
-      `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`,
-    )
-  }
-  const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined
+  const probe = prepared ?? (await startWriteProbe(run, task, { sites: cleanupSites, tls, places }))
+  const canary = probe?.canary
   const recorder = rollListener(run, canary, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
   // which connects for each call.
@@ -225,7 +186,7 @@ export const runEngine = async <T>(
       turns,
       hook: (when, member) =>
         runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
-      writeGap: () => canary?.gap(),
+      writeGap: () => canary?.limitedGap(),
       lastWords: (site) => showLastStart(run, site),
       say: (line) => run.ci.info(line),
     })
@@ -247,34 +208,9 @@ export const runEngine = async <T>(
   } finally {
     gateways.close()
     for (const loopback of loopbacks.values()) loopback.close()
-    await stopCanary(run, canary, recorder)
+    const turnGaps = recorder.turns()
+    await probe?.stop(turnGaps)
   }
-}
-
-/**
- * Stops the canary, the client that keeps writing during a change. Ends the last member's turn. Logs the
- * longest gap between writes and the failed writes, and adds both to the run's report.
- */
-const stopCanary = async (
-  run: Run,
-  canary: Canary | undefined,
-  { turns }: ReturnType<typeof rollListener>,
-): Promise<void> => {
-  if (!canary) return void turns()
-  const stopping = canary.stop()
-  await (mustHurry(run.signal) ? waitAtMost(stopping, CANARY_STOP_MS) : stopping)
-  const { longestMs, failed } = canary.gap()
-  const limitMs = run.inputs.desired.roll.maxWriteGapMs
-  const before = run.progress.writeGap
-  run.progress.writeGap = {
-    longestMs: Math.max(longestMs, before?.longestMs ?? 0),
-    failed: failed + (before?.failed ?? 0),
-    limitMs,
-    turns: [...(before?.turns ?? []), ...turns()],
-  }
-  run.ci.info(
-    `total: longest write gap ${formatDuration(Math.ceil(longestMs))}, ${count(failed, 'failed write')}`,
-  )
 }
 
 export const rollPolicy = ({ inputs: { desired }, signal }: Run): RollPolicy => ({
@@ -365,8 +301,19 @@ export const createApplyContext = (
       },
     }
   })
+  const oldPlaces = (members: readonly Member[]): readonly Member[] =>
+    members.filter((member) => placeOf(member) !== member).map(placeOf)
+  const preparation = preparationProbe(async () => {
+    const { members } = inputs.desired
+    const joining = membersIn(plan.stages, 'join')
+    const serving = cleanupSites.filter(({ member }) => !joining.includes(member))
+    const tls = await clientTls(run, memberCas, cleanupSites)
+    const task = rollTask({ desired: inputs.desired, observed, plan })
+    return startWriteProbe(run, task, { sites: serving, tls, places: oldPlaces(members), isEarly: true })
+  })
   return {
     ...createStageContext(run, { observed, hosts, cleanupSites }),
+    preparationProbe: preparation,
     hosts,
     plan,
     unchangedState,
@@ -375,11 +322,12 @@ export const createApplyContext = (
     seal: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
     runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
       const narrowed = runFor(run, { ...inputs.desired, members })
-      const places = members.filter((member) => placeOf(member) !== member).map(placeOf)
+      const places = oldPlaces(members)
+      const prepared = preparation.handOver()
       const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] })
       return runEngine(
         narrowed,
-        { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone },
+        { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone, prepared },
         task,
         engine,
         rules,
