@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '45037fd94c44acf42d527183b226f1b812d19b4b09864c615ccfb2afd225b69c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '65f691c86de7d4ca9f35ca4c6e7488cc62264fc2858c1eb415e497a3c4a00356') throw new Error('etcd-deploy was updated during this run; run it again');

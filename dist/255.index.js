@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 5737:
+/***/ 99978:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -1001,7 +1001,7 @@ const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop
         if (work.cancelledAt === undefined || onCancel === 'stop')
             return until;
         const from = onCancel === 'shorten' ? Math.max(began, work.cancelledAt) : work.cancelledAt;
-        return Math.min(until, from + policy.cancelGraceMs);
+        return Math.min(until, from + policy.cancelGraceMs, work.cancelledAt + (policy.cancelDeadlineMs ?? Infinity));
     };
     const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0);
     const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity);
@@ -1247,10 +1247,8 @@ const awaitAndDescribeRevert = async (work, { member, version }) => {
     const { driver, policy, task, ids } = work;
     const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
     const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
-    // A cancelled run ends after twice the grace period. A slow rollback must leave time for the report.
-    const reportAt = (work.cancelledAt ?? Infinity) + 1.5 * policy.cancelGraceMs;
     const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
-        until: Math.min(driver.now() + policy.timeoutMs + policy.soakMs, reportAt),
+        until: driver.now() + policy.timeoutMs + policy.soakMs,
         ...steady,
         closely: [member],
         onCancel: 'shorten',
@@ -8668,6 +8666,8 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
         ];
     }));
 };
+const isRoll = ({ kind }) => kind === 'roll';
+const isPreparation = ({ kind }) => ['snapshot', 'staging', 'enable-downgrade'].includes(kind);
 const STARTS_MEMBERS = ['deploy', 'restart', 'reboot', 'restore'];
 const carryOut = async (operation, stages, context) => {
     // The chapters below let only the stages of this operation through.
@@ -8678,10 +8678,22 @@ const carryOut = async (operation, stages, context) => {
             context.markChanged(stage);
         return call(stage);
     };
-    for (const chapter of (0,planners/* chaptersOf */.cy)(operation)) {
-        const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind));
-        if (planned.length > 0)
+    const probe = stages.some(isRoll) ? context.preparationProbe : undefined;
+    try {
+        for (const chapter of (0,planners/* chaptersOf */.cy)(operation)) {
+            const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind));
+            if (planned.length === 0)
+                continue;
+            // The roll takes the probe over. Other work may change the members through which it writes.
+            if (planned.some(isPreparation))
+                await probe?.start();
+            else if (!planned.some(isRoll))
+                await probe?.stop();
             await carryOutChapter(chapter, planned, context, execute);
+        }
+    }
+    finally {
+        await probe?.stop();
     }
     await resumeDependentsAfterStages(stages, context);
     if (STARTS_MEMBERS.includes(operation))
@@ -8751,6 +8763,8 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
     };
 };
 
+// EXTERNAL MODULE: ./src/report/phases.ts
+var phases = __webpack_require__(62568);
 ;// CONCATENATED MODULE: ./src/report/turn.ts
 
 
@@ -8843,243 +8857,6 @@ var client_tls = __webpack_require__(51055);
 var why_it_failed = __webpack_require__(67443);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
-;// CONCATENATED MODULE: ./src/apply/canary.ts
-
-
-
-
-
-class LeasedKey {
-    #options;
-    #key = `etcd-deploy/canary/${(0,external_node_crypto_.randomBytes)(8).toString('hex')}`;
-    #leases = [];
-    #failovers = 0;
-    #writes = 0;
-    #renewedAt = 0;
-    #renewing;
-    constructor(options) {
-        this.#options = options;
-    }
-    async begin() {
-        const { endpoints, tryMs } = this.#options;
-        const reasons = [];
-        for (const { member } of endpoints) {
-            try {
-                await (0,abort/* rejectIfLate */.fF)(this.#renew(), tryMs);
-                await (0,abort/* rejectIfLate */.fF)(this.#put(), tryMs);
-                return undefined;
-            }
-            catch (error) {
-                reasons.push(`${member}: ${(0,src_failure/* withoutStop */.f6)((0,src_failure/* errorSentence */.O8)(error))}`);
-                this.#failOver();
-            }
-        }
-        return reasons;
-    }
-    renewWhenDue() {
-        const dueMs = (this.#options.leaseSeconds * 1000) / 3;
-        if (performance.now() - this.#renewedAt > dueMs)
-            this.#renew().catch(() => { });
-    }
-    async write() {
-        const { endpoints, tryMs, isOver } = this.#options;
-        for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
-            try {
-                await this.#put().catch(async (error) => {
-                    if (!(0,gateway/* isLeaseGone */.AI)(error))
-                        throw error;
-                    await (0,abort/* rejectIfLate */.fF)(this.#renew(), tryMs);
-                    await this.#put();
-                });
-                return true;
-            }
-            catch {
-                if (isOver())
-                    return false;
-                this.#failOver();
-            }
-        }
-        return false;
-    }
-    settled() {
-        return Promise.allSettled([this.#renewing]);
-    }
-    async remove() {
-        const { endpoints, tryMs } = this.#options;
-        await (0,abort/* waitAtMost */._R)(this.#revokeLeases(), endpoints.length * tryMs);
-        for (const endpoint of endpoints)
-            endpoint.close();
-    }
-    #writer() {
-        const { endpoints } = this.#options;
-        return endpoints[this.#failovers % endpoints.length].writer;
-    }
-    #failOver() {
-        this.#failovers++;
-        this.#renewing = undefined;
-    }
-    #renew() {
-        if (this.#renewing)
-            return this.#renewing;
-        const granting = this.#writer()
-            .grant(this.#options.leaseSeconds)
-            .then((lease) => {
-            this.#leases.push(lease);
-            this.#renewedAt = performance.now();
-        })
-            .finally(() => {
-            if (this.#renewing === granting)
-                this.#renewing = undefined;
-        });
-        this.#renewing = granting;
-        return granting;
-    }
-    async #put() {
-        const lease = this.#leases.at(-1) ?? '';
-        await (0,abort/* rejectIfLate */.fF)(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs);
-        for (const old of this.#leases.splice(0, this.#leases.indexOf(lease))) {
-            this.#writer()
-                .revoke(old)
-                .catch(() => { });
-        }
-    }
-    async #revokeLeases() {
-        const { endpoints, tryMs } = this.#options;
-        for (const lease of this.#leases.splice(0)) {
-            for (let tried = 0; tried < endpoints.length; tried++) {
-                if (await (0,abort/* rejectIfLate */.fF)(this.#writer().revoke(lease), tryMs).then(() => true, gateway/* isLeaseGone */.AI))
-                    break;
-                this.#failOver();
-            }
-        }
-    }
-}
-const newWriteGaps = (now) => ({
-    lastAt: now,
-    longestMs: 0,
-    turnMs: 0,
-    failed: 0,
-});
-const withAcknowledgedWrite = (gaps, now) => ({
-    ...gaps,
-    lastAt: Math.max(gaps.lastAt, now),
-    longestMs: Math.max(gaps.longestMs, now - gaps.lastAt),
-    turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
-});
-const withFailedWrite = (gaps) => ({ ...gaps, failed: gaps.failed + 1 });
-const withTurnGapReset = (gaps) => ({ ...gaps, turnMs: 0 });
-const longestGapInTurn = ({ lastAt, turnMs }, now) => Math.max(turnMs, now - lastAt);
-const writeGapSoFar = ({ lastAt, longestMs, failed }, now) => ({
-    longestMs: Math.max(longestMs, now - lastAt),
-    failed,
-});
-const EVERY_MS = 25;
-const canaryInterval = ({ members, roll }) => roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS;
-const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseSeconds = 60, }) => {
-    let stoppedAt;
-    const key = new LeasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined });
-    const reasons = await key.begin();
-    if (reasons) {
-        await key.remove();
-        const denied = reasons.find((reason) => (0,status_answers/* authenticationRefusal */.dz)(reason) !== undefined);
-        return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') };
-    }
-    let gaps = newWriteGaps(performance.now());
-    let wake = () => { };
-    const clock = () => stoppedAt ?? performance.now();
-    const loop = async () => {
-        while (stoppedAt === undefined) {
-            const began = performance.now();
-            key.renewWhenDue();
-            const acknowledged = await key.write();
-            if (stoppedAt !== undefined)
-                return;
-            gaps = acknowledged ? withAcknowledgedWrite(gaps, performance.now()) : withFailedWrite(gaps);
-            const restMs = Math.max(0, began + everyMs - performance.now());
-            await new Promise((resolve) => {
-                wake = resolve;
-                setTimeout(resolve, restMs).unref();
-            });
-        }
-    };
-    const looping = loop();
-    return {
-        kind: 'running',
-        canary: {
-            gap: () => writeGapSoFar(gaps, clock()),
-            turn: () => {
-                const ms = longestGapInTurn(gaps, clock());
-                gaps = withTurnGapReset(gaps);
-                return ms;
-            },
-            stop: async () => {
-                if (stoppedAt !== undefined)
-                    return;
-                stoppedAt = performance.now();
-                wake();
-                await (0,abort/* waitAtMost */._R)(Promise.allSettled([looping, key.settled()]), tryMs);
-                await key.remove();
-            },
-        },
-    };
-};
-
-;// CONCATENATED MODULE: ./src/run/context/canary.ts
-
-
-
-
-
-const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 };
-const ETCDCTL_TIMEOUT_MS = 2000;
-const beginCanary = async (run, sites, tls, places = []) => {
-    const members = [...(0,gateway/* memberSites */.$f)({ members: places }, sites), ...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites)];
-    if (members.length === 0)
-        return undefined;
-    const first = (0,flags/* gatewayIsOff */.Im)(run.inputs.desired)
-        ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
-        : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired));
-    if (first.kind !== 'unusable')
-        return canaryOrLogReason(run, first);
-    run.ci.info(`The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`);
-    return canaryOrLogReason(run, await startEtcdctlCanary(members));
-};
-const startGatewayCanary = async (members, tls, everyMs) => {
-    if (!tls)
-        return {
-            kind: 'unusable',
-            reason: 'this machine has no client certificate that every member accepts',
-        };
-    const endpoints = members.map(({ member, site }) => {
-        const agent = (0,gateway/* memberAgent */.wF)(site, member, tls);
-        return {
-            member: member.name,
-            writer: (0,gateway/* gatewayWriter */.K1)(agent, member.clientUrl, undefined, site.login),
-            close: () => agent.destroy(),
-        };
-    });
-    return startCanary({ endpoints, everyMs });
-};
-const startEtcdctlCanary = (members) => {
-    const endpoints = members.map(({ member, site }) => {
-        const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS };
-        return {
-            member: member.name,
-            writer: (0,commit_probe/* etcdctlWriter */.r)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access }),
-            close: () => { },
-        };
-    });
-    return startCanary({ endpoints, ...BY_ETCDCTL });
-};
-const canaryOrLogReason = (run, start) => {
-    if (start.kind === 'running')
-        return start.canary;
-    run.ci.info(start.kind === 'denied'
-        ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
-        : `No write probe, so the write gap is not measured: ${start.reason}`);
-    return undefined;
-};
-
 // EXTERNAL MODULE: ./src/runner/shell.ts
 var shell = __webpack_require__(40924);
 ;// CONCATENATED MODULE: ./src/run/context/hooks.ts
@@ -9213,6 +8990,387 @@ const archiveFor = async (run, machine, version) => {
     return { path, sha256, arch, size: (await (0,external_node_fs_promises_.stat)(path)).size };
 };
 
+;// CONCATENATED MODULE: ./src/apply/congestion.ts
+
+const PING_EVERY_MS = 25;
+const LATE_BY_MS = 100;
+const watchCongestion = async (ping) => {
+    let began = performance.now();
+    let stoppedAt;
+    let fastestMs = Infinity;
+    let finishedMs = 0;
+    const currentMs = () => (stoppedAt ?? performance.now()) - began;
+    const totalMs = () => finishedMs + (currentMs() > fastestMs + LATE_BY_MS ? currentMs() : 0);
+    const pingOnce = async () => {
+        // The pause is part of the measured time, so that a blocked event loop makes the ping late too.
+        await Promise.allSettled([ping(), (0,promises_.setTimeout)(PING_EVERY_MS, undefined, { ref: false })]);
+        if (stoppedAt !== undefined)
+            return;
+        finishedMs = totalMs();
+        fastestMs = Math.min(fastestMs, currentMs());
+        began = performance.now();
+    };
+    const keepPinging = async () => {
+        while (stoppedAt === undefined)
+            await pingOnce();
+    };
+    await pingOnce();
+    void keepPinging();
+    return { totalMs, stop: () => void (stoppedAt ??= performance.now()) };
+};
+
+;// CONCATENATED MODULE: ./src/apply/write-gaps.ts
+const newWriteGaps = (now) => ({
+    lastAt: now,
+    longestMs: 0,
+    longestFrom: now,
+    turnMs: 0,
+    failed: 0,
+});
+const withAcknowledgedWrite = (gaps, now) => ({
+    ...gaps,
+    lastAt: Math.max(gaps.lastAt, now),
+    longestMs: Math.max(gaps.longestMs, now - gaps.lastAt),
+    longestFrom: now - gaps.lastAt > gaps.longestMs ? gaps.lastAt : gaps.longestFrom,
+    turnMs: Math.max(gaps.turnMs, now - gaps.lastAt),
+});
+const withFailedWrite = (gaps) => ({ ...gaps, failed: gaps.failed + 1 });
+const withIgnoredTime = (gaps, ms, now) => ({
+    ...gaps,
+    lastAt: Math.min(gaps.lastAt + ms, now),
+});
+const withTurnGapReset = (gaps) => ({ ...gaps, turnMs: 0 });
+const longestGapInTurn = ({ lastAt, turnMs }, now) => Math.max(turnMs, now - lastAt);
+const writeGapSoFar = (gaps, now) => {
+    const { longestMs, longestFrom, failed } = withAcknowledgedWrite(gaps, now);
+    return { longestMs, from: longestFrom, failed };
+};
+
+;// CONCATENATED MODULE: ./src/apply/canary.ts
+
+
+
+
+
+
+
+class LeasedKey {
+    #options;
+    #key = `etcd-deploy/canary/${(0,external_node_crypto_.randomBytes)(8).toString('hex')}`;
+    #leases = [];
+    #failovers = 0;
+    #writes = 0;
+    #renewedAt = 0;
+    #renewing;
+    constructor(options) {
+        this.#options = options;
+    }
+    async begin() {
+        const { endpoints, tryMs } = this.#options;
+        const reasons = [];
+        for (const { member } of endpoints) {
+            try {
+                await (0,abort/* rejectIfLate */.fF)(this.#renew(), tryMs);
+                await (0,abort/* rejectIfLate */.fF)(this.#put(), tryMs);
+                return undefined;
+            }
+            catch (error) {
+                reasons.push(`${member}: ${(0,src_failure/* withoutStop */.f6)((0,src_failure/* errorSentence */.O8)(error))}`);
+                this.#failOver();
+            }
+        }
+        return reasons;
+    }
+    renewWhenDue() {
+        const dueMs = (this.#options.leaseSeconds * 1000) / 3;
+        if (performance.now() - this.#renewedAt > dueMs)
+            this.#renew().catch(() => { });
+    }
+    async write() {
+        const { endpoints, tryMs, isOver } = this.#options;
+        for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
+            try {
+                await this.#put().catch(async (error) => {
+                    if (!(0,gateway/* isLeaseGone */.AI)(error))
+                        throw error;
+                    await (0,abort/* rejectIfLate */.fF)(this.#renew(), tryMs);
+                    await this.#put();
+                });
+                return true;
+            }
+            catch {
+                if (isOver())
+                    return false;
+                this.#failOver();
+            }
+        }
+        return false;
+    }
+    settled() {
+        return Promise.allSettled([this.#renewing]);
+    }
+    async remove() {
+        const { endpoints, tryMs } = this.#options;
+        await (0,abort/* waitAtMost */._R)(this.#revokeLeases(), endpoints.length * tryMs);
+        for (const endpoint of endpoints)
+            endpoint.close();
+    }
+    #writer() {
+        const { endpoints } = this.#options;
+        return endpoints[this.#failovers % endpoints.length].writer;
+    }
+    #failOver() {
+        this.#failovers++;
+        this.#renewing = undefined;
+    }
+    #renew() {
+        if (this.#renewing)
+            return this.#renewing;
+        const granting = this.#writer()
+            .grant(this.#options.leaseSeconds)
+            .then((lease) => {
+            this.#leases.push(lease);
+            this.#renewedAt = performance.now();
+        })
+            .finally(() => {
+            if (this.#renewing === granting)
+                this.#renewing = undefined;
+        });
+        this.#renewing = granting;
+        return granting;
+    }
+    async #put() {
+        const lease = this.#leases.at(-1) ?? '';
+        await (0,abort/* rejectIfLate */.fF)(this.#writer().put(this.#key, String(++this.#writes), lease), this.#options.tryMs);
+        for (const old of this.#leases.splice(0, this.#leases.indexOf(lease))) {
+            this.#writer()
+                .revoke(old)
+                .catch(() => { });
+        }
+    }
+    async #revokeLeases() {
+        const { endpoints, tryMs } = this.#options;
+        for (const lease of this.#leases.splice(0)) {
+            for (let tried = 0; tried < endpoints.length; tried++) {
+                if (await (0,abort/* rejectIfLate */.fF)(this.#writer().revoke(lease), tryMs).then(() => true, gateway/* isLeaseGone */.AI))
+                    break;
+                this.#failOver();
+            }
+        }
+    }
+}
+const EVERY_MS = 25;
+const canaryInterval = ({ members, roll }) => roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS;
+const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseSeconds = 60, }) => {
+    let stoppedAt;
+    const key = new LeasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined });
+    const reasons = await key.begin();
+    if (reasons) {
+        await key.remove();
+        const denied = reasons.find((reason) => (0,status_answers/* authenticationRefusal */.dz)(reason) !== undefined);
+        return denied ? { kind: 'denied', reason: denied } : { kind: 'unusable', reason: reasons.join('; ') };
+    }
+    let gaps = newWriteGaps(performance.now());
+    let limited = gaps;
+    let wake = () => { };
+    const clock = () => stoppedAt ?? performance.now();
+    let congestion;
+    let ignoredMs = 0;
+    const ignoreCongestion = () => {
+        const newMs = (congestion?.totalMs() ?? 0) - ignoredMs;
+        ignoredMs += newMs;
+        gaps = withIgnoredTime(gaps, newMs, clock());
+        return newMs > 0;
+    };
+    const loop = async () => {
+        while (stoppedAt === undefined) {
+            const began = performance.now();
+            key.renewWhenDue();
+            const acknowledged = await key.write();
+            if (stoppedAt !== undefined)
+                return;
+            const wasCongested = ignoreCongestion();
+            const now = performance.now();
+            if (acknowledged) {
+                gaps = withAcknowledgedWrite(gaps, now);
+                limited = withAcknowledgedWrite(limited ?? newWriteGaps(now), now);
+            }
+            else if (!wasCongested)
+                gaps = withFailedWrite(gaps);
+            const restMs = Math.max(0, began + everyMs - performance.now());
+            await new Promise((resolve) => {
+                wake = resolve;
+                setTimeout(resolve, restMs).unref();
+            });
+        }
+    };
+    const looping = loop();
+    return {
+        kind: 'running',
+        canary: {
+            gap: () => writeGapSoFar(gaps, clock()),
+            limitedGap: () => limited && writeGapSoFar(limited, clock()),
+            beginPreparation: async (ping) => void (congestion = await watchCongestion(ping)),
+            endPreparation: () => {
+                congestion?.stop();
+                limited = undefined;
+            },
+            ignoredMs: () => ignoredMs,
+            turn: () => {
+                const ms = longestGapInTurn(gaps, clock());
+                gaps = withTurnGapReset(gaps);
+                return ms;
+            },
+            stop: async () => {
+                if (stoppedAt !== undefined)
+                    return;
+                stoppedAt = performance.now();
+                congestion?.stop();
+                ignoreCongestion();
+                wake();
+                await (0,abort/* waitAtMost */._R)(Promise.allSettled([looping, key.settled()]), tryMs);
+                await key.remove();
+            },
+        },
+    };
+};
+
+;// CONCATENATED MODULE: ./src/run/context/canary.ts
+
+
+
+
+
+const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 };
+const ETCDCTL_TIMEOUT_MS = 2000;
+const beginCanary = async (run, sites, tls, places) => {
+    const members = [...(0,gateway/* memberSites */.$f)({ members: places }, sites), ...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites)];
+    if (members.length === 0)
+        return undefined;
+    const first = (0,flags/* gatewayIsOff */.Im)(run.inputs.desired)
+        ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
+        : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired));
+    if (first.kind !== 'unusable')
+        return canaryOrReason(first);
+    run.ci.info(`The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`);
+    return canaryOrReason(await startEtcdctlCanary(members));
+};
+const startGatewayCanary = async (members, tls, everyMs) => {
+    if (!tls)
+        return {
+            kind: 'unusable',
+            reason: 'this machine has no client certificate that every member accepts',
+        };
+    const endpoints = members.map(({ member, site }) => {
+        const agent = (0,gateway/* memberAgent */.wF)(site, member, tls);
+        return {
+            member: member.name,
+            writer: (0,gateway/* gatewayWriter */.K1)(agent, member.clientUrl, undefined, site.login),
+            close: () => agent.destroy(),
+        };
+    });
+    return startCanary({ endpoints, everyMs });
+};
+const startEtcdctlCanary = (members) => {
+    const endpoints = members.map(({ member, site }) => {
+        const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS };
+        return {
+            member: member.name,
+            writer: (0,commit_probe/* etcdctlWriter */.r)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access }),
+            close: () => { },
+        };
+    });
+    return startCanary({ endpoints, ...BY_ETCDCTL });
+};
+const canaryOrReason = (start) => {
+    if (start.kind === 'running')
+        return start.canary;
+    return start.kind === 'denied'
+        ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
+        : `No write probe, so the write gap is not measured: ${start.reason}`;
+};
+
+;// CONCATENATED MODULE: ./src/run/context/write-probe.ts
+
+
+
+
+
+const write_probe_STOP_MS = 1200;
+const REPORTED_CONGESTION_MS = 1000;
+const phaseOfGap = (gap, spans) => {
+    const overlap = ({ from, to }) => Math.min(to, gap.to) - Math.max(from, gap.from);
+    const [span] = spans.filter((one) => overlap(one) > 0).sort((a, b) => overlap(b) - overlap(a));
+    return span && { member: span.member, phase: span.phase };
+};
+const startWriteProbe = async (run, { clusterId, full = [] }, { sites, tls, places, isEarly }) => {
+    if (!run.inputs.desired.roll.canary || clusterId === '')
+        return undefined;
+    const start = full.length === 0
+        ? await beginCanary(run, sites, tls, places)
+        : `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
+    if (typeof start === 'string') {
+        // The roll tries again, and gives the reason.
+        if (!isEarly)
+            run.ci.info(start);
+        return undefined;
+    }
+    const canary = start;
+    if (!canary)
+        return undefined;
+    const from = performance.now();
+    if (isEarly)
+        await canary.beginPreparation(() => Promise.all(sites.map(async (site) => site.ping?.())));
+    let preparedAt = isEarly ? Infinity : from;
+    return {
+        canary,
+        endPreparation: () => {
+            preparedAt = performance.now();
+            canary.endPreparation();
+        },
+        stop: async (turns = []) => {
+            const stopping = canary.stop();
+            await ((0,abort/* mustHurry */.AA)(run.signal) ? (0,abort/* waitAtMost */._R)(stopping, write_probe_STOP_MS) : stopping);
+            const { longestMs, from: gapFrom, failed } = canary.gap();
+            const during = phaseOfGap({ from: gapFrom, to: gapFrom + longestMs }, [
+                { member: '', phase: 'preparation', from, to: preparedAt },
+                ...(run.progress.phases ?? []),
+            ]);
+            record(run, { longestMs, during, failed, turns });
+            if (canary.ignoredMs() >= REPORTED_CONGESTION_MS)
+                run.ci.info(`The write gap was not measured for ${(0,format/* formatDuration */.a3)(Math.ceil(canary.ignoredMs()))} of the preparation, because the SSH connections were congested`);
+        },
+    };
+};
+const record = ({ ci, inputs, progress }, gap) => {
+    const before = progress.writeGap;
+    const { longestMs, during } = before && before.longestMs > gap.longestMs ? before : gap;
+    progress.writeGap = {
+        longestMs,
+        during,
+        failed: gap.failed + (before?.failed ?? 0),
+        limitMs: inputs.desired.roll.maxWriteGapMs,
+        turns: [...(before?.turns ?? []), ...(gap.turns ?? [])],
+    };
+    const phase = gap.during ? ` (${(0,phases/* describePhase */.$)(gap.during)})` : '';
+    const longest = (0,format/* formatDuration */.a3)(Math.ceil(gap.longestMs));
+    ci.info(`total: longest write gap ${longest}${phase}, ${(0,src_text/* count */.U9)(gap.failed, 'failed write')}`);
+};
+const preparationProbe = (start) => {
+    let running;
+    const handOver = () => {
+        const probe = running;
+        running = undefined;
+        probe?.endPreparation();
+        return probe;
+    };
+    return {
+        start: async () => void (running ??= await start()),
+        stop: async () => handOver()?.stop(),
+        handOver,
+    };
+};
+
 ;// CONCATENATED MODULE: ./src/run/context/context.ts
 
 
@@ -9236,36 +9394,8 @@ const archiveFor = async (run, machine, version) => {
 
 
 
-const PHASE_DESCRIPTIONS = {
-    'earlier run': 'confirming or rolling back the change of an earlier run',
-    gate: 'checking that all others are healthy before it is stopped',
-    'before-member': 'running before-member',
-    'hand over': 'transferring leadership',
-    arm: 'starting the rollback timer',
-    swap: 'replacing its files',
-    restart: 'restarting',
-    reboot: 'rebooting its host',
-    defragment: 'defragmenting its database',
-    add: 'being added as a learner',
-    start: 'being started for the first time',
-    'catch up': 'catching up with the leader',
-    promote: 'being promoted to a voter',
-    remove: 'being removed from the member list',
-    move: 'being moved',
-    prove: 'checking with new connections that its new certificate is accepted',
-    join: 'waiting for it to become healthy',
-    soak: 'checking that it stays healthy',
-    'compare health': 'checking that its restart caused no new problem',
-    confirm: 'confirming',
-    'gate after': 'checking that all are healthy',
-    'after-member': 'running after-member',
-    'other services': 'waiting for the services that stopped with it',
-    revert: 'being rolled back',
-    look: 'checking all members',
-    choose: 'waiting until it is safe to continue with the next member',
-    'compare data': "comparing the members' data",
-    'whole cluster': 'waiting until the whole cluster is healthy',
-};
+
+
 const rollListener = (run, canary, task) => {
     let doing = '';
     let turn = '';
@@ -9302,7 +9432,7 @@ const rollListener = (run, canary, task) => {
             switchTurn(member);
             if (phase === 'restart')
                 wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === '';
-            doing = `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`;
+            doing = (0,phases/* describePhase */.$)({ member, phase });
             run.live.clear();
             run.live.set(doing);
         },
@@ -9341,20 +9471,15 @@ const rollListener = (run, canary, task) => {
 };
 const context_POLL_MS = 100;
 const CANCEL_GRACE_MS = 3000;
-const CANARY_STOP_MS = 1200;
-const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], }, task, engine, rules = ROLL_RULES) => {
+const CANCEL_DEADLINE_MS = 4500;
+const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], prepared, }, task, engine, rules = ROLL_RULES) => {
     const { desired } = run.inputs;
     const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
     const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
     const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
     const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,loopback/* keptLoopback */.cv)(site)]));
-    // Without a quorum no member accepts writes.
-    const writes = desired.roll.canary && task.clusterId !== '';
-    const { full = [] } = task;
-    if (writes && full.length > 0) {
-        run.ci.info(`No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`);
-    }
-    const canary = writes && full.length === 0 ? await beginCanary(run, cleanupSites, tls, places) : undefined;
+    const probe = prepared ?? (await startWriteProbe(run, task, { sites: cleanupSites, tls, places }));
+    const canary = probe?.canary;
     const recorder = rollListener(run, canary, task);
     // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
     // which connects for each call.
@@ -9371,7 +9496,7 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
             run: { url: run.place.runUrl, actor: run.place.actor },
             turns,
             hook: (when, member) => runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
-            writeGap: () => canary?.gap(),
+            writeGap: () => canary?.limitedGap(),
             lastWords: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
             say: (line) => run.ci.info(line),
         });
@@ -9390,24 +9515,9 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
         gateways.close();
         for (const loopback of loopbacks.values())
             loopback.close();
-        await stopCanary(run, canary, recorder);
+        const turnGaps = recorder.turns();
+        await probe?.stop(turnGaps);
     }
-};
-const stopCanary = async (run, canary, { turns }) => {
-    if (!canary)
-        return void turns();
-    const stopping = canary.stop();
-    await ((0,abort/* mustHurry */.AA)(run.signal) ? (0,abort/* waitAtMost */._R)(stopping, CANARY_STOP_MS) : stopping);
-    const { longestMs, failed } = canary.gap();
-    const limitMs = run.inputs.desired.roll.maxWriteGapMs;
-    const before = run.progress.writeGap;
-    run.progress.writeGap = {
-        longestMs: Math.max(longestMs, before?.longestMs ?? 0),
-        failed: failed + (before?.failed ?? 0),
-        limitMs,
-        turns: [...(before?.turns ?? []), ...turns()],
-    };
-    run.ci.info(`total: longest write gap ${(0,format/* formatDuration */.a3)(Math.ceil(longestMs))}, ${(0,src_text/* count */.U9)(failed, 'failed write')}`);
 };
 const rollPolicy = ({ inputs: { desired }, signal }) => ({
     timeoutMs: desired.health.timeoutMs,
@@ -9417,6 +9527,9 @@ const rollPolicy = ({ inputs: { desired }, signal }) => ({
     // The kind of cancel is known only once it arrives.
     get cancelGraceMs() {
         return (0,abort/* mustHurry */.AA)(signal) ? CANCEL_GRACE_MS : Math.max(CANCEL_GRACE_MS, desired.health.timeoutMs);
+    },
+    get cancelDeadlineMs() {
+        return (0,abort/* mustHurry */.AA)(signal) ? CANCEL_DEADLINE_MS : undefined;
     },
     allowDowntime: desired.roll.allowDowntime,
     hasBeforeHook: desired.roll.beforeMember !== '',
@@ -9470,8 +9583,18 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
             },
         };
     });
+    const oldPlaces = (members) => members.filter((member) => placeOf(member) !== member).map(placeOf);
+    const preparation = preparationProbe(async () => {
+        const { members } = inputs.desired;
+        const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
+        const serving = cleanupSites.filter(({ member }) => !joining.includes(member));
+        const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, cleanupSites);
+        const task = rollTask({ desired: inputs.desired, observed, plan });
+        return startWriteProbe(run, task, { sites: serving, tls, places: oldPlaces(members), isEarly: true });
+    });
     return {
         ...createStageContext(run, { observed, hosts, cleanupSites }),
+        preparationProbe: preparation,
         hosts,
         plan,
         unchangedState,
@@ -9480,9 +9603,10 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
         seal: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
         runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
             const narrowed = (0,run_run/* runFor */.PJ)(run, { ...inputs.desired, members });
-            const places = members.filter((member) => placeOf(member) !== member).map(placeOf);
+            const places = oldPlaces(members);
+            const prepared = preparation.handOver();
             const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] });
-            return runEngine(narrowed, { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone }, task, engine, rules);
+            return runEngine(narrowed, { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone, prepared }, task, engine, rules);
         },
         keep: {
             snapshot: (taken) => {
@@ -12926,4 +13050,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '45037fd94c44acf42d527183b226f1b812d19b4b09864c615ccfb2afd225b69c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '65f691c86de7d4ca9f35ca4c6e7488cc62264fc2858c1eb415e497a3c4a00356') throw new Error('etcd-deploy was updated during this run; run it again');

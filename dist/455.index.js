@@ -8288,8 +8288,8 @@ const ignoreInGit = async (directory, patterns, warn) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ae: function() { return /* binding */ adviceOnNoLeader; },
 /* harmony export */   CF: function() { return /* binding */ SLOW_LOGIN; },
-/* harmony export */   Gl: function() { return /* binding */ CUT_OFF_ADVICE; },
 /* harmony export */   JU: function() { return /* binding */ adviceOnTls; },
 /* harmony export */   Jk: function() { return /* binding */ distinctProblems; },
 /* harmony export */   N3: function() { return /* binding */ diagnoseSlowness; },
@@ -8336,8 +8336,9 @@ const distinctProblems = (problems) => {
 const SLOW_LOGIN = 'did not finish the login in time';
 const SLOW_LOGIN_ADVICE = 'a login needs CPU time for the password hash, and a write by a quorum: check the load on that host and --bcrypt-cost, and run the diagnose operation; a client certificate instead of etcd-password needs no login';
 const SLOW_LOGIN_STEP = { next: SLOW_LOGIN_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_4__/* .runOf */ .ng)('diagnose') };
-const CUT_OFF_ADVICE = 'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU';
-const NO_LEADER_ADVICE = 'check that a majority of the members is running, and that they reach each other on the peer port';
+const adviceOnNoLeader = (othersHaveLeader) => othersHaveLeader
+    ? 'the others have a leader, so check the peer port of that member: firewalls, its certificate and the MTU'
+    : 'start the members that are down, and check the peer port between the others';
 const adviceOnDownMembers = (problems, { askedFrom, endpoints }) => {
     const down = problems.filter(({ kind }) => kind === 'down');
     if (down.length > 0 && down.every(({ symptom }) => symptom === 'slow-login'))
@@ -8345,7 +8346,7 @@ const adviceOnDownMembers = (problems, { askedFrom, endpoints }) => {
     const leaderless = problems.filter(({ symptom }) => symptom === 'no-leader');
     // A member that reports this is running, so its service is not the problem.
     if (down.length > 0 && leaderless.length >= down.length)
-        return { next: endpoints.some(({ isLeader }) => isLeader) ? CUT_OFF_ADVICE : NO_LEADER_ADVICE };
+        return { next: adviceOnNoLeader(endpoints.some(({ isLeader }) => isLeader)) };
     const areOff = down.map(({ symptom }) => symptom === 'host-unreachable');
     const onJournals = 'check systemctl status and journalctl of the';
     if (askedFrom === 'runner')
@@ -8471,14 +8472,13 @@ const asCause = (finding) => {
 const outageCauses = ({ members, alarms }, found, isNamed) => {
     const reported = (kind, name) => found.find((one) => one.kind === kind && one.members.includes(name))?.cause;
     const isLeaderless = ({ name, role }) => role === 'no leader' || reported('no-leader', name) !== undefined;
+    const hasLeader = members.some(({ role }) => role === 'leader');
     const isSilent = ({ role }) => role === 'down' || role === 'unknown';
     return [
         ...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_6__/* .findingAmong */ .aP)(members, (one) => isLeaderless(one) && 'it runs, but sees no leader', (names) => ({
             kind: 'no-leader',
             cause: `there is no leader for ${names}, so no write succeeds there`,
-            next: members.some(({ role }) => role === 'leader')
-                ? _advice_js__WEBPACK_IMPORTED_MODULE_5__/* .CUT_OFF_ADVICE */ .Gl
-                : 'start the members that are down, and check the peer port between the others; the health operation shows the ways back from a lost quorum',
+            next: `${(0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnNoLeader */ .Ae)(hasLeader)}${hasLeader ? '' : '; the health operation shows the ways back from a lost quorum'}`,
         })),
         ...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_6__/* .findingAmong */ .aP)(members.filter((one) => !isLeaderless(one) && !isNamed(one.name)), (one) => (isSilent(one) ? one.why || 'its service is not active' : reported('member-down', one.name)), (names, ill) => ({
             kind: 'member-down',
@@ -8879,9 +8879,7 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
                 members: [members[index].name],
                 ...(0,health_finding/* memberCause */.Of)((0,verdict/* describeEndpoint */.N2)(from), 'sees no leader'),
                 symptom: 'no-leader',
-                next: state.endpoints.some(({ isLeader }) => isLeader)
-                    ? advice/* CUT_OFF_ADVICE */.Gl
-                    : 'start the members that are down, and check the peer port between the others',
+                next: (0,advice/* adviceOnNoLeader */.Ae)(state.endpoints.some(({ isLeader }) => isLeader)),
             }
             : []);
         // Each cluster has its own leader and term.
@@ -9895,22 +9893,25 @@ const ADVERTISES_OWN_ADDRESS = (0,rule/* clusterRule */.pR)({
     kind: 'settings',
     title: 'Every member advertises a URL that other hosts can use',
     subject: 'the advertised client URLs',
-    signal: ({ members, state }) => {
-        const hidden = members.flatMap(({ name, health: { memberId, endpoint } }) => {
-            const urls = state.members.find(({ id }) => id === memberId)?.clientUrls ?? [];
-            return urls.length > 0 && urls.every(isLoopbackUrl) && !isLoopbackUrl(endpoint)
-                ? { name, endpoint, urls }
-                : [];
-        });
-        return hidden.length > 0 ? (0,signal/* knownSignal */.GK)(hidden) : undefined;
+    signal: ({ ports, state }) => {
+        if (ports)
+            return rule/* NOT_AT_METRICS_PORT */._z;
+        return state.members.length > 0
+            ? (0,signal/* knownSignal */.GK)(state.members)
+            : (0,signal/* expectedGap */.Jz)('no member returns the member list');
     },
-    evaluate: (hidden) => hidden.map(({ name, endpoint, urls }) => ({
-        kind: 'settings',
-        severity: 'warning',
-        members: [name],
-        cause: `${name} advertises only ${urls.join(', ')}, so clients on other hosts that use the member list cannot reach it`,
-        next: `set its --advertise-client-urls to an address that they reach, such as ${endpoint}; the deploy operation corrects a unit that it has written`,
-    })),
+    evaluate: (listed, { members }) => members.flatMap(({ name, health: { memberId, endpoint } }) => {
+        const urls = listed.find(({ id }) => id === memberId)?.clientUrls ?? [];
+        if (urls.length === 0 || !urls.every(isLoopbackUrl) || isLoopbackUrl(endpoint))
+            return [];
+        return {
+            kind: 'settings',
+            severity: 'warning',
+            members: [name],
+            cause: `${name} advertises only ${urls.join(', ')}, so clients on other hosts that use the member list cannot reach it`,
+            next: `set its --advertise-client-urls to an address that they reach, such as ${endpoint}; the deploy operation corrects a unit that it has written`,
+        };
+    }),
 });
 const ADVERTISES_TLS = (0,rule/* clusterRule */.pR)({
     kind: 'no-tls',
@@ -30757,6 +30758,48 @@ const describeOpenEnd = (reason) => `other changes are planned after that, becau
 
 /***/ }),
 
+/***/ 62568:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $: function() { return /* binding */ describePhase; }
+/* harmony export */ });
+const PHASE_DESCRIPTIONS = {
+    preparation: 'preparing the change',
+    'earlier run': 'confirming or rolling back the change of an earlier run',
+    gate: 'checking that all others are healthy before it is stopped',
+    'before-member': 'running before-member',
+    'hand over': 'transferring leadership',
+    arm: 'starting the rollback timer',
+    swap: 'replacing its files',
+    restart: 'restarting',
+    reboot: 'rebooting its host',
+    defragment: 'defragmenting its database',
+    add: 'being added as a learner',
+    start: 'being started for the first time',
+    'catch up': 'catching up with the leader',
+    promote: 'being promoted to a voter',
+    remove: 'being removed from the member list',
+    move: 'being moved',
+    prove: 'checking with new connections that its new certificate is accepted',
+    join: 'waiting for it to become healthy',
+    soak: 'checking that it stays healthy',
+    'compare health': 'checking that its restart caused no new problem',
+    confirm: 'confirming',
+    'gate after': 'checking that all are healthy',
+    'after-member': 'running after-member',
+    'other services': 'waiting for the services that stopped with it',
+    revert: 'being rolled back',
+    look: 'checking all members',
+    choose: 'waiting until it is safe to continue with the next member',
+    'compare data': "comparing the members' data",
+    'whole cluster': 'waiting until the whole cluster is healthy',
+};
+const describePhase = ({ member, phase }) => `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`;
+
+
+/***/ }),
+
 /***/ 59834:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -30977,7 +31020,8 @@ const PUBLISHED_FIELDS = {
     Difference: 'member what detail',
     Finding: 'kind remedy member next advice:AdvisedRun problem down',
     LaterLeg: 'version caStep summary',
-    WriteGap: 'longestMs failed limitMs turns:TurnGap',
+    WriteGap: 'longestMs during:MemberPhase failed limitMs turns:TurnGap',
+    MemberPhase: 'member phase',
     TurnGap: 'name ms',
     SnapshotTaken: 'path member sha256 revision size hash totalKeys deleted proven copy comparedWith unchecked',
     SnapshotListing: 'found:StoredSnapshot hosts hostsRead',
@@ -32214,14 +32258,16 @@ const summaryFooter = (outcome) => {
 /* harmony export */   h: function() { return /* binding */ summaryHeading; }
 /* harmony export */ });
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
 /* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(74445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 /* harmony import */ var _lines_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98774);
-/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(54285);
+/* harmony import */ var _markdown_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(54285);
+/* harmony import */ var _phases_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(62568);
+
 
 
 
@@ -32232,7 +32278,7 @@ const summaryFooter = (outcome) => {
 
 
 const summaryHeading = (outcome) => [
-    (0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .block */ .om)(`## ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .escapeMarkdown */ .FV)(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
+    (0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(`## ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)(`${statusIcon(outcome)} etcd ${describeResult(outcome)}`)}`),
     ...writeGapLine(outcome),
     ...downtimeLine(outcome),
 ];
@@ -32240,19 +32286,23 @@ const totalMs = ({ timings }) => timings.reduce((sum, { ms }) => sum + ms, 0);
 const writeGapLine = (outcome) => {
     if (outcome.writeGap === undefined)
         return [];
-    const { longestMs, failed, limitMs } = outcome.writeGap;
-    const limit = limitMs === undefined ? '' : ` (limit ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(limitMs)})`;
+    const { longestMs, during, failed, limitMs } = outcome.writeGap;
+    const applies = during?.phase === 'preparation' ? ' for the restarts' : '';
+    const notes = [
+        ...(during ? [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .escapeMarkdown */ .FV)((0,_phases_js__WEBPACK_IMPORTED_MODULE_5__/* .describePhase */ .$)(during))] : []),
+        ...(limitMs === undefined ? [] : [`limit ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(limitMs)}${applies}`]),
+    ].join('; ');
     const figures = [
         `Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))}`,
-        `**longest write gap ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(Math.ceil(longestMs))}**${limit}`,
-        failed === 0 ? 'no failed writes' : (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(failed, 'failed write'),
+        `**longest write gap ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(Math.ceil(longestMs))}**${notes && ` (${notes})`}`,
+        failed === 0 ? 'no failed writes' : (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(failed, 'failed write'),
     ];
-    return [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .block */ .om)(figures.join(' \u00b7 '))];
+    return [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(figures.join(' \u00b7 '))];
 };
 const downtimeLine = (outcome) => outcome.downtimeMs === undefined
     ? []
     : [
-        (0,_markdown_js__WEBPACK_IMPORTED_MODULE_5__/* .block */ .om)(`Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))} \u00b7 **no member served for ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(outcome.downtimeMs)}**`),
+        (0,_markdown_js__WEBPACK_IMPORTED_MODULE_6__/* .block */ .om)(`Took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(totalMs(outcome))} \u00b7 **no member served for ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(outcome.downtimeMs)}**`),
     ];
 const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }) => {
     if (cancelled)
@@ -32280,7 +32330,7 @@ const describeProgress = ({ operation, changed, roll }) => {
     const { rolled, reverted, untouched } = roll;
     return [
         ...(reverted === undefined ? [] : [`${reverted} was rolled back`]),
-        `${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(rolled.length, 'member')} ${operation === 'restart' || operation === 'reboot' ? `${operation}ed` : 'updated'}`,
+        `${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(rolled.length, 'member')} ${operation === 'restart' || operation === 'reboot' ? `${operation}ed` : 'updated'}`,
         ...(untouched.length === 0 ? [] : [`${untouched.length} not touched`]),
     ].join(', ');
 };
@@ -32291,7 +32341,7 @@ const describeVersionChange = (outcome) => {
     const allServeIt = verdict?.endpoints.every(({ version }) => version === to);
     if (roll === undefined || !allServeIt || from.length === 0)
         return undefined;
-    return `${from.join(' and ')} \u2192 ${to}${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngrade */ .qk)(from, to) ? ' (downgrade)' : ''}, ${(0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .healthLine */ .Jw)(outcome)}`;
+    return `${from.join(' and ')} \u2192 ${to}${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .isDowngrade */ .qk)(from, to) ? ' (downgrade)' : ''}, ${(0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .healthLine */ .Jw)(outcome)}`;
 };
 const describeSuccess = (outcome) => {
     const { operation, plan, verdict, changed, roll, defragmented = [] } = outcome;
@@ -32301,14 +32351,14 @@ const describeSuccess = (outcome) => {
     if (plan !== undefined && (0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .planKind */ .yM)(plan) === 'bootstrap')
         return `${health}, ${plan.summary}`;
     if (defragmented.length > 0)
-        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(defragmented.length, 'member')} defragmented`;
+        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(defragmented.length, 'member')} defragmented`;
     if (operation === 'reboot')
-        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(roll?.rolled.length ?? 0, 'host')} rebooted`;
+        return `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(roll?.rolled.length ?? 0, 'host')} rebooted`;
     const planned = plan?.kind === 'ready'
-        ? (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), 'relocate', ...(plan.steps ? ['roll'] : []))
+        ? (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_9__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), 'relocate', ...(plan.steps ? ['roll'] : []))
         : [];
     const restarted = new Set([...planned, ...(roll?.rolled ?? [])]).size;
-    return restarted === 0 ? (0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .headline */ .Pl)(outcome) : `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .count */ .U9)(restarted, 'member')} restarted`;
+    return restarted === 0 ? (0,_lines_js__WEBPACK_IMPORTED_MODULE_4__/* .headline */ .Pl)(outcome) : `${health}, ${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(restarted, 'member')} restarted`;
 };
 
 
@@ -34316,7 +34366,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into files of their own, which neither a health check nor a deploy with
 // nothing to change loads. The deploy loop calls this loader, so it cannot share a file with the loop's own.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 5737));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 99978));
 
 
 /***/ }),
@@ -38874,6 +38924,13 @@ const stayAliveOnData = (client, sock) => {
     const { _resetKA: resetKeepalive } = client;
     sock.on('data', resetKeepalive);
 };
+const ping = (connection) => new Promise((resolve) => {
+    if (connection.lost() !== undefined)
+        return resolve();
+    const { _callbacks: callbacks, _protocol: protocol } = connection.client;
+    callbacks.push(() => resolve());
+    protocol.ping();
+});
 const connect = async (request) => {
     const until = Date.now() + request.timeoutMs;
     const found = request.credentials.keyring?.(request.target);
@@ -39659,6 +39716,7 @@ const openSessionOver = async (member, target, request) => {
         member,
         target: name,
         openTcp: (address, port, timeoutMs) => (0,forward/* openTcpOver */.e9)(connection, address, port, timeoutMs),
+        ping: () => ping(connection),
         reconnect: async () => {
             await context.pool.close();
             connection = await logIn();
@@ -40905,4 +40963,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '45037fd94c44acf42d527183b226f1b812d19b4b09864c615ccfb2afd225b69c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '65f691c86de7d4ca9f35ca4c6e7488cc62264fc2858c1eb415e497a3c4a00356') throw new Error('etcd-deploy was updated during this run; run it again');
