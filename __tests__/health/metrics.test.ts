@@ -91,6 +91,10 @@ const check = async ({
 }
 
 const DOWN = withEndpoint(2, (answers) => unhealthy(answers, 'context deadline exceeded'))
+const LEARNER = withEndpoint(2, (answers) => ({
+  ...unhealthy(answers, 'etcdserver: rpc not supported for learner'),
+  status: answers.status.ok ? ok({ ...answers.status.value, isLearner: true }) : answers.status,
+}))
 const SLOW_PROBE = withEndpoint(2, ({ health, ...answers }) => ({
   ...answers,
   health: health.ok ? ok({ ...health.value, tookMs: 640 }) : health,
@@ -133,6 +137,7 @@ it.each<[string, Scene, ...string[]]>([
   ],
   ['a sync that hangs', { answers: DOWN, later: { waitingReads: 1 } }, 'error slow-disk'],
   ['a sync that hangs, without root', { answers: DOWN, from: 'metrics' }, 'error slow-disk'],
+  ['reads that a learner rejects', { answers: LEARNER, later: { waitingReads: 1 } }],
   ['a member that no client reaches', { answers: DOWN }],
   ['reads that wait for a leader', { answers: DOWN, later: { waitingReads: 1, hasLeader: 0 } }],
   ['reads that wait for a defragmentation', { answers: DOWN, later: { waitingReads: 1, defragmenting: 1 } }],

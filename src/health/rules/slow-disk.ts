@@ -75,6 +75,8 @@ export const hasSlowSyncsInWindow = ({ speed }: MetricsSignal): boolean =>
  */
 const hangs = ({ name, health, signal }: MeasuredMember, { from, links = [] }: RuleInput): boolean =>
   health.down &&
+  // A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
+  !health.isLearner &&
   // A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
   (signal.waitsForRaft || from === 'metrics') &&
   signal.keptLeader &&
