@@ -22,14 +22,16 @@ export interface Trips {
 export const COUNTING_DELAYS_MS = [400, 1000, 1500]
 
 /**
- * A TCP proxy that simulates a link with a round-trip time of `rttMs` and unlimited bandwidth. Each chunk
- * arrives in order after half of that time, and opening a connection takes one round trip. A half-close is
- * delayed like data, and leaves the other direction open. Data in flight is buffered without backpressure.
+ * A TCP proxy that simulates a link with a round-trip time of `rttMs`. Each chunk arrives in order after half
+ * of that time, and opening a connection takes one round trip. A half-close is delayed like data, and leaves
+ * the other direction open. Data in flight is buffered without backpressure. `bytesPerMs` limits the
+ * bandwidth toward the target.
  */
 export const delayProxy = async (
   target: { readonly host: string; readonly port: number },
   rttMs: number,
   trips: Trips = { count: 0 },
+  bytesPerMs = Infinity,
 ): Promise<DelayProxy> => {
   const open = new Set<Socket>()
   const keep = (socket: Socket): Socket => {
@@ -46,7 +48,8 @@ export const delayProxy = async (
     // Data sent during the simulated handshake is held until the handshake ends.
     const there = line(rttMs / 2, connectedAt)
     const back = line(rttMs / 2, 0)
-    const toFar = (act: (socket: Socket) => void) => there(() => void far.then(act))
+    const toFar = (act: (socket: Socket) => void, bytes = 0) =>
+      there(() => void far.then(act), bytes / bytesPerMs)
     // The round trip that the server is answering. The first one opened the connection.
     let answering = trips.count + 2
     near.on('data', (piece) => {
@@ -54,7 +57,7 @@ export const delayProxy = async (
       toFar((socket) => {
         answering = Math.max(answering, trip)
         socket.write(piece)
-      })
+      }, piece.length)
     })
     near.on('end', () => toFar((socket) => socket.end()))
     // Forward a connection error to the other side as a reset.
@@ -82,15 +85,17 @@ export const delayProxy = async (
   }
 }
 
-/** Delays one direction by `delayMs`, in order. Anything sent before `from` is treated as sent at `from`. */
-const line = (delayMs: number, from: number): ((act: () => void) => void) => {
+/** Delays one direction by `delayMs`, in order. It is busy until `from`, and for `sendingMs` with each chunk. */
+const line = (delayMs: number, from: number): ((act: () => void, sendingMs?: number) => void) => {
+  let busyUntil = from
   const underWay: { readonly due: number; readonly act: () => void }[] = []
   const deliver = (): void => {
     while (underWay[0] !== undefined && underWay[0].due <= performance.now()) underWay.shift()?.act()
     if (underWay[0] !== undefined) at(underWay[0].due, deliver)
   }
-  return (act) => {
-    underWay.push({ due: Math.max(performance.now(), from) + delayMs, act })
+  return (act, sendingMs = 0) => {
+    busyUntil = Math.max(performance.now(), busyUntil) + sendingMs
+    underWay.push({ due: busyUntil + delayMs, act })
     if (underWay.length === 1) deliver()
   }
 }

@@ -14,11 +14,17 @@ export const straight = (lab: Lab, members: number): Doors => ({
   close: () => Promise.resolve(),
 })
 
-/** Connects through proxies with a round-trip time of `rttMs`. `trips` counts the round trips. */
-export const delayed = async (lab: Lab, members: number, rttMs: number, trips?: Trips): Promise<Doors> => {
+/** Connects through proxies with a round-trip time of `rttMs`. See `delayProxy` for the rest. */
+export const delayed = async (
+  lab: Lab,
+  members: number,
+  rttMs: number,
+  trips?: Trips,
+  bytesPerMs?: number,
+): Promise<Doors> => {
   const hosts = lab.hosts.slice(0, members)
   const proxies = await Promise.all(
-    hosts.map(({ address }) => delayProxy({ host: address, port: 22 }, rttMs, trips)),
+    hosts.map(({ address }) => delayProxy({ host: address, port: 22 }, rttMs, trips, bytesPerMs)),
   )
   return {
     inputs: async (version) => {

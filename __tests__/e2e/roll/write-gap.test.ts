@@ -1,22 +1,19 @@
-import { beforeAll, expect, onTestFinished, test } from 'vitest'
-import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
+import { expect, onTestFinished, test } from 'vitest'
+import { delayed } from '../../../bench/ssh-routes.js'
+import { clusterAtWork } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
 import { OLD, VERSION } from '../support/lab.js'
-import { moveLeaderTo } from '../support/leader.js'
 import { passed } from '../support/shape.js'
 
-let cluster: AtWork
-beforeAll(async () => {
-  cluster = await clusterAtWork(3, OLD)
-  return cluster.leave
-})
+/** At this rate, the SSH window of one upload holds four seconds of data. */
+const BYTES_PER_MS = 500
 
-test('an upload that fills a slow link causes neither a write gap nor a failed write', async () => {
-  // The probe writes through the first member, whose link the upload fills. The others form the quorum.
-  await moveLeaderTo(cluster, 2)
-  await cluster.lab.command('slow', '1', '8mbit')
-  onTestFinished(async () => void (await cluster.lab.command('slow', '1', '0')))
-  const result = await cluster.go(VERSION, { snapshot: 'never' })
+test("an upload that fills the runner's slow link causes neither a write gap nor a failed write", async () => {
+  const cluster = await clusterAtWork(3, OLD)
+  onTestFinished(cluster.leave)
+  const route = await delayed(cluster.lab, 3, 0, undefined, BYTES_PER_MS)
+  onTestFinished(() => route.close())
+  const result = await cluster.go(VERSION, await route.inputs(VERSION))
   passed(result)
   const { failed, longestMs, during } = reportOf(result).writeGap!
   expect(failed).toBe(0)

@@ -31,7 +31,7 @@ export const withEtcdLogin = (sessions: readonly HostSession[], inputs: Inputs):
 
 /** Returns the site of a session's member. Without a discovery, it lives where `desired` says. */
 export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Discovery): Site => {
-  const { member, target, run, hold, openTcp, close, reconnect, login } = session
+  const { member, target, run, hold, openTcp, close, ping, reconnect, login } = session
   const wanted = layoutOf(desired, { name: member })
   const { detours } = stayingAndLeavingMembers(desired).find(({ name }) => name === member) ?? {}
   return {
@@ -41,6 +41,7 @@ export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Dis
     hold,
     openTcp: takingDetours(openTcp, detours),
     close,
+    ...(ping && { ping }),
     ...(reconnect && { reconnect }),
     ...(detours && { detours }),
     ...(login && { login }),
