@@ -39136,4 +39136,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '65f691c86de7d4ca9f35ca4c6e7488cc62264fc2858c1eb415e497a3c4a00356') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd31828c0c00ab40a715ce46af51479a2cb7f8cb9ae9964d505bb6421e8da51bd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -11008,6 +11008,8 @@ const slowSyncsNow = (signal) => {
 };
 const hasSlowSyncsInWindow = ({ speed }) => WORK.some((work) => speed[work].window.overHeartbeat > 0 || hasSlowMedian(speed[work].window, work));
 const hangs = ({ name, health, signal }, { from, links = [] }) => health.down &&
+    // A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
+    !health.isLearner &&
     // A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
     (signal.waitsForRaft || from === 'metrics') &&
     signal.keptLeader &&
@@ -34643,7 +34645,7 @@ const withEtcdLogin = (sessions, inputs) => {
     return login ? sessions.map((session) => ({ ...session, login })) : sessions;
 };
 const makeSite = (session, desired, discovery) => {
-    const { member, target, run, hold, openTcp, close, reconnect, login } = session;
+    const { member, target, run, hold, openTcp, close, ping, reconnect, login } = session;
     const wanted = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .layoutOf */ .aH)(desired, { name: member });
     const { detours } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ name }) => name === member) ?? {};
     return {
@@ -34653,6 +34655,7 @@ const makeSite = (session, desired, discovery) => {
         hold,
         openTcp: takingDetours(openTcp, detours),
         close,
+        ...(ping && { ping }),
         ...(reconnect && { reconnect }),
         ...(detours && { detours }),
         ...(login && { login }),
@@ -40963,4 +40966,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '65f691c86de7d4ca9f35ca4c6e7488cc62264fc2858c1eb415e497a3c4a00356') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd31828c0c00ab40a715ce46af51479a2cb7f8cb9ae9964d505bb6421e8da51bd') throw new Error('etcd-deploy was updated during this run; run it again');
