@@ -213,21 +213,26 @@ it.each(COVERED)('the plan digest changes if the input %s changes what a run wri
   expect(Object.keys(SCENARIOS).filter((scenario) => checkInput(input, scenario))).not.toEqual([]),
 )
 
-it('the plan digest changes whenever a random combination of inputs changes what a run writes', () => {
-  const anyInput = fc.constantFrom(...COVERED)
-  const anySetting = anyInput.chain((input) =>
-    fc.tuple(fc.constant(input), fc.constantFrom(...VALUES[input]!)),
-  )
-  fc.assert(
-    fc.property(
-      anyInput,
-      fc.constantFrom(...Object.keys(SCENARIOS)),
-      fc.array(anySetting, { minLength: 1, maxLength: 3 }),
-      (input, scenario, others) => void checkInput(input, scenario, Object.fromEntries(others)),
-    ),
-    { numRuns: 150 },
-  )
-})
+it.each(Object.keys(SCENARIOS))(
+  'the plan digest of %s changes whenever a random combination of inputs changes what a run writes',
+  (scenario) => {
+    const scenarios = Object.keys(SCENARIOS)
+    // Each scenario gets other combinations.
+    const seed = fc.readConfigureGlobal().seed! + scenarios.indexOf(scenario)
+    const anyInput = fc.constantFrom(...COVERED)
+    const anySetting = anyInput.chain((input) =>
+      fc.tuple(fc.constant(input), fc.constantFrom(...VALUES[input]!)),
+    )
+    fc.assert(
+      fc.property(
+        anyInput,
+        fc.array(anySetting, { minLength: 1, maxLength: 3 }),
+        (input, others) => void checkInput(input, scenario, Object.fromEntries(others)),
+      ),
+      { numRuns: Math.ceil(150 / scenarios.length), seed },
+    )
+  },
+)
 
 it.each(['a new cluster', 'a renewal', 'a CA rotation with an upgrade', 'a new member', 'a switch to TLS'])(
   'the plan digest of %s does not depend on credentials, timeouts or hooks',
