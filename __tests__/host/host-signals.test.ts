@@ -183,6 +183,13 @@ describe.each(SHELLS)("the health check's readings from a host under $name", ({ 
     expect(await read({ process })).toMatchObject({ lostFiles: { ok: false }, disks: { ok: false } })
   })
 
+  it('include the disks if etcd exits during the reading, as in a crash loop', async (context) => {
+    const { child, stub, read } = await holder(context)
+    const exit = `kill -s KILL ${child.pid}; while [ -e /proc/${child.pid}/root ]; do :; done`
+    stub('stat', `[ "$1" != -f ] || { ${exit}; }; exec /usr/bin/stat "$@"`)
+    expect((await read()).disks).toMatchObject({ ok: true, value: [{ holds: 'data' }, { holds: 'wal' }] })
+  })
+
   it('report a suspended process', async (context) => {
     const { read, child } = await holder(context)
     expect((await read()).process).toEqual(ok({ pid: child.pid, serviceName: 'no-such-etcd' }))

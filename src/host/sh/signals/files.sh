@@ -61,9 +61,17 @@ is_read_only() {
   grep -q -s -E "^$id .* ro([ ,]|\$)" /proc/self/mountinfo "/proc/$pid/mountinfo"
 }
 disk() {
+  figures=""
   if reach "$2" && [ -d "$seen" ]; then
     if [ ! -w "$seen" ] && is_read_only "$seen"; then mode=ro; else mode=rw; fi
-    row disk "$1" "$mode $(stat -f -c "%S %b %a %c %d" -- "$seen")" "$2"
+    figures="$mode $(stat -f -c "%S %b %a %c %d" -- "$seen")"
+  fi
+  # A full or read-only disk causes a crash loop, so etcd may have exited since its PID was read.
+  if [ "$pid" != 0 ] && [ -z "$container" ] && [ ! -e "/proc/$pid/root" ]; then
+    pid=0
+    disk "$@"
+  elif [ -n "$figures" ]; then
+    row disk "$1" "$figures" "$2"
   fi
 }
 disk data "$data"
