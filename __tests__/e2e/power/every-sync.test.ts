@@ -7,6 +7,7 @@
 import { chmod } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { basename, join } from 'node:path'
+import { inspect } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { standIn } from '../hosts/stand-ins.js'
@@ -89,6 +90,8 @@ describe.each(FILE_SYSTEMS)(
 
         const states = await statesDuring(lab(), host, () => cluster.go('deploy', inputs))
         expect(states.length).toBeGreaterThan(3)
+        // A test takes minutes, so it reports all states that fail.
+        const failures: string[] = []
         for (const state of states) {
           try {
             await lab().command('load', state, String(host))
@@ -98,10 +101,11 @@ describe.each(FILE_SYSTEMS)(
             await cluster.expectServing()
             // Some scripts clean up after their run has ended.
             await expect.poll(() => leftoversOn(lab(), host), { timeout: 30_000 }).toEqual([])
-          } catch (cause) {
-            throw new Error(`after a power loss at ${state} of ${states.length}`, { cause })
+          } catch (error) {
+            failures.push(`after a power loss at ${state} of ${states.length}: ${inspect(error)}`)
           }
         }
+        expect(failures.length, failures.join('\n')).toBe(0)
         console.log(`${name} on ${fileSystem}: ${states.length} cuts`)
       },
     )

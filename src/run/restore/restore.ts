@@ -3,7 +3,7 @@
  * the plan, and carry it out.
  */
 import { randomBytes } from 'node:crypto'
-import { carryOut } from '../../apply/carry-out.js'
+import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
 import { withState } from '../../apply/context.js'
 import { type RestoreWork, withAllScopes } from '../../apply/restore-work.js'
 import { undoRestore } from '../../apply/stages/restore.js'
@@ -300,6 +300,8 @@ const carryOutRestore = async (
   await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
     throw withStateAfterCommit(error, run)
   })
+  // An interrupted restore leaves its copy of the snapshot behind.
+  await removeAbandonedFiles(context)
   if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return
   await end.close()
   await issueClientCertificates(run, sites)
