@@ -13019,6 +13019,8 @@ const carryOutRestore = async (situation, plan, given) => {
     await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error) => {
         throw withStateAfterCommit(error, run);
     });
+    // An interrupted restore leaves its copy of the snapshot behind.
+    await removeAbandonedFiles(context);
     if (plan.stages.length > 0 && (0,stage/* membersIn */.Jp)(plan.stages, 'verify').length === 0)
         return;
     await end.close();
@@ -13050,4 +13052,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd31828c0c00ab40a715ce46af51479a2cb7f8cb9ae9964d505bb6421e8da51bd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7d027a3aca6dda0d480cf9a359864ea5a006dcf48f4c1984f9ad32040d840399') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -14923,4 +14923,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd31828c0c00ab40a715ce46af51479a2cb7f8cb9ae9964d505bb6421e8da51bd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '7d027a3aca6dda0d480cf9a359864ea5a006dcf48f4c1984f9ad32040d840399') throw new Error('etcd-deploy was updated during this run; run it again');
