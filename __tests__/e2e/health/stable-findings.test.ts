@@ -28,9 +28,16 @@ const scenarios = <Id extends string>(
 ): readonly Scenario[] => ids.map((id) => ({ ...faults[id], inject: injections[id] }))
 
 const SCENARIOS: readonly Scenario[] = [
-  ...scenarios(SERVICE_FAULTS, SERVICE_INJECTIONS, ['stopped', 'lostQuorum', 'frozen', 'fewDescriptors']),
+  ...scenarios(SERVICE_FAULTS, SERVICE_INJECTIONS, [
+    'stopped',
+    'lostQuorum',
+    'frozen',
+    'fewDescriptors',
+    'clockSkew',
+  ]),
   ...scenarios(DISK_FAULTS, DISK_INJECTIONS, ['slowDisk', 'hungDisk', 'noSpace']),
   ...scenarios(NETWORK_FAULTS, NETWORK_INJECTIONS, ['peerPortClosed', 'partitioned']),
+  // This scenario can fail: the leader's reads take about as long as max-latency (docs/health.md).
   {
     title: 'Disk syncs take 700 ms on both followers, with max-latency',
     root: { errors: ['latency'], warnings: ['slow-disk'] },
