@@ -1,10 +1,16 @@
 import { spawn } from 'node:child_process'
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { explainExecError, prefetchingEtcdctl, etcdctlAtRest, etcdctlOn } from '../../src/host/etcdctl.js'
+import {
+  explainExecError,
+  prefetchingEtcdctl,
+  etcdctlAtRest,
+  etcdctlOn,
+  saveSnapshotPaced,
+} from '../../src/host/etcdctl.js'
 import { commandFailure } from '../../src/host/refusal.js'
 import type { Command, HostSession } from '../../src/ssh/port.js'
 import { localSession, SHELLS } from './local-session.js'
@@ -36,6 +42,20 @@ describe.each(SHELLS)('running etcdctl on a host under $name', ({ argv }) => {
       stdout: 'out\n',
       stderr: 'err\n',
     })
+  })
+
+  it('syncs a large snapshot while it is being saved, and stops when etcdctl exits', async () => {
+    const folder = await mkdtemp(join(tmpdir(), 'paced '))
+    onTestFinished(() => rm(folder, { recursive: true }))
+    const [path, log] = [join(folder, 'snapshot.db'), join(folder, 'log')]
+    await writeFile(join(folder, 'sync'), `#!/bin/sh\necho "$PPID $*" >>'${log}'\n`, { mode: 0o755 })
+    const site = siteThatRuns(localSession(argv, { PATH: `${folder}:${process.env['PATH']}` }))
+    const save = ': >"$0.part"; until [ "$(wc -l <"$1")" -ge 2 ]; do sleep 0.02; done 2>/dev/null; exit 5'
+    const command = { argv: ['etcdctl', '/bin/sh', '-c', save, path, log], timeoutMs: 20_000 }
+    expect((await saveSnapshotPaced(site, path, command)).code).toBe(5)
+    const [, pid, args] = /^(\d+) (.*)/.exec(readFileSync(log, 'utf8'))!
+    expect(args).toBe(`-d -- ${path}.part`)
+    await expect.poll(() => existsSync(`/proc/${pid}/exe`), { timeout: 20_000 }).toBe(false)
   })
 
   it('reports a timeout', async () => {

@@ -29,7 +29,7 @@ import {
 } from '../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotName, snapshotStatus } from '../etcd/storage/data.js'
 import { Failure, type NextStep, RETRY, retryAfter, runOf } from '../failure.js'
-import { runEtcdctl } from '../host/etcdctl.js'
+import { runEtcdctl, saveSnapshotPaced } from '../host/etcdctl.js'
 import { explainStderr } from '../host/refusal.js'
 import { type ScratchRefusal, withNewSnapshotRestored } from '../host/scratch-member.js'
 import type { Site } from '../host/site.js'
@@ -279,6 +279,9 @@ export interface Snapshot {
 /** A disk slower than this many bytes a second counts as stalled. */
 export const MIN_SAVE_RATE = 1_000_000
 
+/** One sync of a smaller file does not hold up etcd noticeably. */
+const PACED_FROM_BYTES = 32 * 1024 ** 2
+
 const UNTOUCHED = 'no member was touched'
 
 /**
@@ -352,11 +355,10 @@ export const takeSnapshot = async (
   }
   try {
     const stepMs = timeForBytes(status.dbSize, MIN_SAVE_RATE)
-    const slowAccess = { ...access, commandTimeoutMs: stepMs }
-    valueOrThrow(
-      'cannot save a snapshot',
-      toAnswer(await runEtcdctl(site, snapshotSave(slowAccess, saved)), String),
-    )
+    const save = snapshotSave({ ...access, commandTimeoutMs: stepMs }, saved)
+    const saving =
+      status.dbSize < PACED_FROM_BYTES ? runEtcdctl(site, save) : saveSnapshotPaced(site, saved, save)
+    valueOrThrow('cannot save a snapshot', toAnswer(await saving, String))
     const [checked, later] = await Promise.all([checkSnapshot(site, saved), readStatusOn(site, access)])
     const { revision, hash, totalKeys } = valueOrThrow(
       'the snapshot cannot be read back',

@@ -41,6 +41,13 @@ export const etcdctlAtRest = (
   { argv, timeoutMs }: TimedCommand,
 ): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
 
+/** Runs `etcdctl snapshot save` for `path`, and syncs the partial file in small pieces while it grows. */
+export const saveSnapshotPaced = (
+  site: Site,
+  path: string,
+  { argv, timeoutMs }: TimedCommand,
+): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-paced'], argv, timeoutMs, [`${path}.part`])
+
 /** Runs `etcdctl txn --interactive` with one request, and prints the time before and after it. */
 export const runTimedTransaction = (
   site: Site,

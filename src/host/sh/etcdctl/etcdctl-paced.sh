@@ -1,0 +1,16 @@
+# Runs etcdctl like etcdctl.sh, and keeps syncing the file that it writes. Arguments: that file, seconds,
+# then the program and its arguments.
+#
+# `snapshot save` syncs only once, at the end (client/v3/snapshot/v3_snapshot.go). With a large database, the
+# syncs of etcd's WAL on that disk then wait behind the whole file. A write error still reaches etcdctl's own
+# sync, because Linux 4.13 and later report it on every open descriptor.
+
+. lib/etcdctl-environment.sh
+growing=$1 seconds=$2
+shift 2
+# `$$` is etcdctl's timeout(1) after the exec. Before coreutils 8.24, `sync -d` fails.
+while sleep 0.02 && kill -0 $$; do
+  [ ! -f "$growing" ] || sync -d -- "$growing" || break
+done </dev/null >/dev/null 2>&1 &
+# shellcheck disable=SC2086 # word splitting is intended
+exec $with_environment timeout -k 1 "$seconds" "$@"
