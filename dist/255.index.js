@@ -4383,6 +4383,7 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 };
 const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
 const MIN_SAVE_RATE = 1_000_000;
+const PACED_FROM_BYTES = 32 * 1024 ** 2;
 const UNTOUCHED = 'no member was touched';
 const mustBeHealthy = async (site, access) => {
     const answer = (0,replies/* healthAnswer */.FY)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHealth */.ck)(access)), access.endpoint);
@@ -4422,8 +4423,9 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
     };
     try {
         const stepMs = (0,cluster_sizes/* timeForBytes */.iR)(status.dbSize, MIN_SAVE_RATE);
-        const slowAccess = { ...access, commandTimeoutMs: stepMs };
-        valueOrThrow('cannot save a snapshot', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* snapshotSave */.ol)(slowAccess, saved)), String));
+        const save = (0,api_etcdctl/* snapshotSave */.ol)({ ...access, commandTimeoutMs: stepMs }, saved);
+        const saving = status.dbSize < PACED_FROM_BYTES ? (0,etcdctl/* runEtcdctl */.Rk)(site, save) : (0,etcdctl/* saveSnapshotPaced */.rv)(site, saved, save);
+        valueOrThrow('cannot save a snapshot', (0,replies/* toAnswer */.Gl)(await saving, String));
         const [checked, later] = await Promise.all([(0,host_snapshot/* checkSnapshot */.Po)(site, saved), readStatusOn(site, access)]);
         const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, saved)), storage_data/* parseSnapshotStatus */.C7));
         const { version } = status;
@@ -13052,4 +13054,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7d027a3aca6dda0d480cf9a359864ea5a006dcf48f4c1984f9ad32040d840399') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '39c0e0135e148f1933bb5603cf59005ebe1d824a62fb43cad57ca4b131f21342') throw new Error('etcd-deploy was updated during this run; run it again');

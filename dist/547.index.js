@@ -1772,4 +1772,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '7d027a3aca6dda0d480cf9a359864ea5a006dcf48f4c1984f9ad32040d840399') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '39c0e0135e148f1933bb5603cf59005ebe1d824a62fb43cad57ca4b131f21342') throw new Error('etcd-deploy was updated during this run; run it again');
