@@ -54,7 +54,7 @@ describe.each(SHELLS)('running etcdctl on a host under $name', ({ argv }) => {
     const command = { argv: ['etcdctl', '/bin/sh', '-c', save, path, log], timeoutMs: 20_000 }
     expect((await saveSnapshotPaced(site, path, command)).code).toBe(5)
     const [, pid, args] = /^(\d+) (.*)/.exec(readFileSync(log, 'utf8'))!
-    expect(args).toBe(`-d -- ${path}.part`)
+    expect(args).toBe(`-- ${path}.part`)
     await expect.poll(() => existsSync(`/proc/${pid}/exe`), { timeout: 20_000 }).toBe(false)
   })
 

@@ -5,12 +5,13 @@
 # syncs of etcd's WAL on that disk then wait behind the whole file. A write error still reaches etcdctl's own
 # sync, because Linux 4.13 and later report it on every open descriptor.
 
+. lib/durable.sh
 . lib/etcdctl-environment.sh
 growing=$1 seconds=$2
 shift 2
-# `$$` is etcdctl's timeout(1) after the exec. Before coreutils 8.24, `sync -d` fails.
+# `$$` is etcdctl's timeout(1) after the exec.
 while sleep 0.02 && kill -0 $$; do
-  [ ! -f "$growing" ] || sync -d -- "$growing" || break
+  flush "$growing" || break
 done </dev/null >/dev/null 2>&1 &
 # shellcheck disable=SC2086 # word splitting is intended
 exec $with_environment timeout -k 1 "$seconds" "$@"
