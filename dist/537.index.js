@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '39c0e0135e148f1933bb5603cf59005ebe1d824a62fb43cad57ca4b131f21342') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
