@@ -15,7 +15,7 @@ export interface Congestion {
   stop(): void
 }
 
-/** Pings until it is stopped. Resolves after the first response, so call it while the connections are idle. */
+/** Pings until it is stopped. Call it while the connections are idle: it waits for the first response. */
 export const watchCongestion = async (ping: () => Promise<unknown>): Promise<Congestion> => {
   let began = performance.now()
   let stoppedAt: number | undefined

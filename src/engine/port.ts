@@ -234,7 +234,7 @@ export interface RollPolicy {
    * The time the current member still gets after a cancel. It is shorter than the CI system's grace period.
    */
   readonly cancelGraceMs: number
-  /** The time after a cancel at which all waits end, so that the run can report. Absent without a deadline. */
+  /** The time after a cancel at which all waits end, so that the run can report. Absent at a terminal. */
   readonly cancelDeadlineMs?: number | undefined
   /** True if the user accepts that restarting one of one or two voters stops writes. */
   readonly allowDowntime: boolean
