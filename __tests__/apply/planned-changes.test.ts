@@ -60,6 +60,7 @@ const WRITES = [
   'revokeLeasesWithEtcdctl',
   'revokeOverConnection',
   'retireRemovedMember',
+  'saveSnapshotPaced',
   'sendPart',
   'settleMove',
   'shutDownMember',

@@ -102,7 +102,7 @@ describe('a cluster that is checked through its metrics ports', () => {
     async (version, port, kinds) => {
       const verdict = await judged([], { version, ...port })
       expect(verdict).toMatchObject({ healthy: true, paths: ['/metrics', '/readyz'] })
-      const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members', 'members']
+      const always = ['data', 'raft', 'client-port', 'writes', 'cluster', 'members', 'members', 'settings']
       expect(verdict.unchecked?.map(({ kind }) => kind).sort()).toEqual([...kinds, ...always].sort())
     },
   )
