@@ -16,6 +16,12 @@ const cancelInSoak = (member: string) => {
   return { signal: controller.signal, listener }
 }
 
+const cancelPolicy = (signal: AbortSignal) => {
+  const desired = { health: { timeoutMs: 3000 }, roll: {} }
+  const { pollMs, cancelGraceMs, cancelDeadlineMs } = rollPolicy({ inputs: { desired }, signal } as never)
+  return { pollMs, cancelGraceMs, cancelDeadlineMs }
+}
+
 /** The rollback takes 4 s, and the member is healthy 2.5 s later. `kind` is the signal that sets the policy. */
 const cancelWithSlowRollback = async (kind: AbortSignal) => {
   const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
@@ -36,9 +42,7 @@ const cancelWithSlowRollback = async (kind: AbortSignal) => {
     )
     return { ...view, members }
   }
-  const desired = { health: { timeoutMs: 3000 }, roll: {} }
-  const { cancelGraceMs, cancelDeadlineMs } = rollPolicy({ inputs: { desired }, signal: kind } as never)
-  const policy = { soakMs: 120_000, pollMs: 100, cancelGraceMs, cancelDeadlineMs }
+  const policy = { soakMs: 120_000, ...cancelPolicy(kind) }
   const { facts } = await failureOf(go({ revert, observe }, policy, signal, listener))
   return { state: facts.state, tookMs: world.now() - cancelledAt }
 }
@@ -61,6 +65,19 @@ describe("a run that is cancelled during a member's soak time", () => {
     const { state, tookMs } = await cancelWithSlowRollback(AbortSignal.abort())
     expect(state).toContain('it was rolled back, but is not healthy yet')
     expect(tookMs).toBeLessThan(WIND_UP_MS)
+  })
+
+  it('stops resending a lost confirmation before the deadline for the report', async () => {
+    const { go, run } = setUp(['good', 'good', 'good'], '3.5.30', false)
+    const controller = new AbortController()
+    let cancelledAt: number | undefined
+    const disarm = () => {
+      cancelledAt ??= run.world.now()
+      controller.abort()
+      return Promise.reject(new Error('connection lost'))
+    }
+    await failureOf(go({ disarm }, cancelPolicy(AbortSignal.abort()), controller.signal))
+    expect(run.world.now() - cancelledAt!).toBeLessThan(WIND_UP_MS)
   })
 
   it('waits the whole health-timeout for a slowly rolled-back member after Ctrl-C at a terminal', async () => {

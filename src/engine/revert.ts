@@ -18,7 +18,7 @@ import {
 import { rollFailure, type RollFailure, cancelledBefore } from './stop.js'
 import { pendingSoak, recordSoakPassed } from './turn-marker.js'
 import { isHostUnreachable, findMember } from './view.js'
-import { waitFor, whyUnhealthy } from './wait.js'
+import { cancelDeadline, waitFor, whyUnhealthy } from './wait.js'
 import {
   type EngineState,
   steadyMemberCheck,
@@ -49,14 +49,14 @@ export const sendConfirmation = async (
 ): Promise<'confirmed' | 'reverted' | 'unknown'> => {
   const { driver, policy } = work
   const turn = isSoaked ? undefined : pendingSoak(work, member)
+  const began = driver.now()
   for (;;) {
     try {
       const outcome = await driver.disarm(member, done, turn)
       if (turn && outcome === 'confirmed') driver.turns.noteSaved(turn)
       return outcome
     } catch (error) {
-      const graceEnd = work.cancelledAt === undefined ? Infinity : work.cancelledAt + 2 * policy.cancelGraceMs
-      if (driver.now() > Math.min(armedUntil, graceEnd)) return 'unknown'
+      if (driver.now() > Math.min(armedUntil, cancelDeadline(work, began))) return 'unknown'
       driver.say(
         `${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`,
       )

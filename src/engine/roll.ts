@@ -15,7 +15,7 @@ import { cancelledBefore, rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, type Act, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
-import { waitFor, type WaitResult, whyUnhealthy } from './wait.js'
+import { cancelDeadline, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
   judgeAllExcept,
   steadyMemberCheck,
@@ -113,12 +113,12 @@ const restoreOldAddress = async (
   { id, from, to }: AddressChange,
 ): Promise<void> => {
   const { driver, policy } = work
-  const until = driver.now() + (work.cancelledAt === undefined ? policy.timeoutMs : policy.cancelGraceMs)
+  const began = driver.now()
   for (;;) {
     try {
       return await driver.readdress(id, from, await chooseCoordinator(work, member))
     } catch (error) {
-      if (driver.now() + policy.pollMs > until) {
+      if (driver.now() + policy.pollMs > Math.min(began + policy.timeoutMs, cancelDeadline(work, began))) {
         return driver.say(
           `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${errorClause(error)}`,
         )

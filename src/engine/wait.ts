@@ -67,6 +67,18 @@ const startingMemberIn = (view: ClusterView | undefined, verdict: Verdict): stri
 }
 
 /**
+ * Returns the time at which a cancel ends a wait, or Infinity without a cancel. A wait that `began` after the
+ * cancel gets its own grace period, but never the time that the report needs.
+ */
+export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -Infinity): number =>
+  cancelledAt === undefined
+    ? Infinity
+    : Math.min(
+        Math.max(began, cancelledAt) + policy.cancelGraceMs,
+        cancelledAt + (policy.cancelDeadlineMs ?? Infinity),
+      )
+
+/**
  * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
  * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
  * check. Never throws.
@@ -89,15 +101,10 @@ export const waitFor = async (
   let since: number | undefined
   let slowMember: string | undefined
   const began = driver.now()
-  const deadline = () => {
-    if (work.cancelledAt === undefined || onCancel === 'stop') return until
-    const from = onCancel === 'shorten' ? Math.max(began, work.cancelledAt) : work.cancelledAt
-    return Math.min(
-      until,
-      from + policy.cancelGraceMs,
-      work.cancelledAt + (policy.cancelDeadlineMs ?? Infinity),
-    )
-  }
+  const deadline = () =>
+    onCancel === 'stop'
+      ? until
+      : Math.min(until, cancelDeadline(work, onCancel === 'shorten' ? began : undefined))
   const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0)
   const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity)
   for (;;) {

@@ -25,6 +25,7 @@ import { encryptStream } from '../../runner/files.js'
 import { mustHurry } from '../../time/abort.js'
 import { formatTimeOfDay } from '../../time/format.js'
 import { clientTls } from '../certificates/client-tls.js'
+import { WIND_UP_MS } from '../ending/cancel.js'
 import { showLastStart } from '../ending/why-it-failed.js'
 import { type Run, runFor } from '../run.js'
 import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
@@ -117,10 +118,10 @@ export const rollListener = (
 
 /** Time between two observations of the cluster, in milliseconds. */
 const POLL_MS = 100
-/** The part of the 6 s after a cancel that the current member gets before it is reverted. */
-const CANCEL_GRACE_MS = 3000
-/** The rest of those 6 s is for the report. */
-const CANCEL_DEADLINE_MS = 4500
+/** The time after a cancel that the current member gets before it is rolled back. */
+const CANCEL_GRACE_MS = WIND_UP_MS / 2
+const REPORT_MS = 1500
+const CANCEL_DEADLINE_MS = WIND_UP_MS - REPORT_MS
 
 export interface EngineHosts {
   readonly observed: Observed
