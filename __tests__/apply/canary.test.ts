@@ -25,6 +25,7 @@ const cluster = (size: number) => {
     name: `etcd-${index + 1}`,
     how: 'well' as 'well' | 'refuses' | 'hangs',
     puts: 0,
+    queue: Promise.resolve(),
   }))
   const call = async <T>(member: (typeof members)[number], work: () => T): Promise<T> => {
     await new Promise((done) => setTimeout(done, 1))
@@ -35,6 +36,7 @@ const cluster = (size: number) => {
   }
   const endpoints: CanaryOptions['endpoints'] = members.map((member) => ({
     member: member.name,
+    ping: () => member.queue,
     close: () => (state.closed += 1),
     writer: {
       grant: () =>
@@ -118,11 +120,10 @@ describe('the write probe that runs during a rolling restart', () => {
   it('ignores the time in which its writes wait behind an upload, but not a later stall of etcd', async () => {
     const { endpoints, members } = cluster(2)
     const canary = await begin({ endpoints })
-    let queue = Promise.resolve()
     let drain = () => {}
-    await canary.beginPreparation(() => queue)
-    queue = new Promise((resolve) => (drain = resolve))
-    for (const member of members) member.how = 'hangs'
+    await canary.beginPreparation()
+    const queue = new Promise((resolve) => (drain = () => resolve(undefined)))
+    for (const member of members) Object.assign(member, { how: 'hangs', queue })
     await vi.waitFor(() => expect(canary.ignoredMs()).toBeGreaterThan(1500), 10_000)
     for (const member of members) member.how = 'well'
     const written = () => members[0]!.puts + members[1]!.puts
@@ -135,6 +136,23 @@ describe('the write probe that runs during a rolling restart', () => {
     for (const member of members) member.how = 'hangs'
     await vi.waitFor(() => expect(canary.gap().failed).toBeGreaterThan(1), 20_000)
     expect(canary.gap().longestMs).toBeGreaterThan(400)
+  })
+
+  it.each([
+    ['that it does not use', 1, 0],
+    ['that it has left', 0, 1],
+  ])('reports a stall of etcd although a link %s is congested', async (_, congested, used) => {
+    const { endpoints, members } = cluster(2)
+    const canary = await begin({ endpoints, tryMs: 1000 })
+    await canary.beginPreparation()
+    Object.assign(members[congested]!, { how: 'hangs', queue: new Promise(() => {}) })
+    await puts(members[used], 5)
+    const { writer } = endpoints[used]!
+    vi.spyOn(writer, 'put').mockImplementation(() => new Promise((resolve) => setTimeout(resolve, 600)))
+    // An open gap still includes the congestion, so read the figure only after a slow write has ended.
+    await vi.waitFor(() => expect(writer.put).toHaveBeenCalledTimes(3), 10_000)
+    await canary.stop()
+    expect(canary.gap().longestMs).toBeGreaterThan(300)
   })
 
   it('counts a write that no member accepts as failed, and keeps extending the open gap', async () => {

@@ -48,6 +48,7 @@ export const recordedSessions = (
         }
         return { ended: new Promise(() => {}), release }
       },
+      ping: () => Promise.resolve(),
       openTcp: async (address, port) => {
         const greeting = greetings.get(`${address}:${port}`)
         const failure = await reply(['connect', address, port, greeting !== undefined], (session) =>

@@ -146,6 +146,7 @@ export const localSession = (
     running,
     run: (command) => runRemoteCommand(context, command),
     hold: (command) => holdCommand(context, command),
+    ping: () => Promise.resolve(),
     openTcp: (address, port, timeoutMs) =>
       new Promise<Duplex>((resolve, reject) => {
         const socket = connect({ host: address, port, timeout: timeoutMs })

@@ -202,6 +202,9 @@ it('the summary shows the longest write gap and the location of the snapshot', (
   expect(pageOf({ ...rolled(3), writeGap: { longestMs: 20, failed: 2 } })).toContain(
     '20 ms** · 2 failed writes\n',
   )
+  expect(pageOf({ ...rolled(3), writeGap: { longestMs: 20, failed: 0, unmeasuredMs: 300 } })).toContain(
+    'no failed writes · not measured for 300 ms of the preparation\n',
+  )
   expect(page).toContain('- On etcd-2: /var/backups/etcd/a.db, revision 812, SHA-256 ab12\n')
   expect(pageOf(outcome())).not.toContain('write gap')
 })

@@ -198,6 +198,7 @@ describe('listeners on the abort signal', () => {
         close: () => Promise.resolve(),
         run: ({ label }) => (label === 'x' ? Promise.resolve(answer) : Promise.reject(new Error('no'))),
         hold: () => Promise.resolve({ ended: Promise.resolve(), release: () => Promise.resolve() }),
+        ping: () => Promise.resolve(),
         openTcp: () => Promise.reject(new Error('no')),
       },
       signal,

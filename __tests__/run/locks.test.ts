@@ -14,6 +14,7 @@ const hostOf = (member: string) => {
     target: `root@${member}:22`,
     close: () => Promise.resolve(),
     run: () => Promise.reject(new Error('no command is expected')),
+    ping: () => Promise.resolve(),
     openTcp: () => Promise.reject(new Error('no connection is expected')),
     hold: () => {
       const ended = new Promise<void>((resolve) => (lose = resolve))

@@ -23,6 +23,7 @@ const hosted = () => {
     target: 'root@10.0.0.1:22',
     run: waiting,
     hold: waiting,
+    ping: () => Promise.resolve(),
     openTcp: waiting,
     close: () => {
       closed += 1

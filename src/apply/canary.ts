@@ -5,7 +5,7 @@ import type { WriteGap } from '../engine/port.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
 import { waitAtMost, rejectIfLate } from '../time/abort.js'
-import { type Congestion, watchCongestion } from './congestion.js'
+import { type Congestion, type Link, watchCongestion } from './congestion.js'
 import {
   type LongestGap,
   longestGapInTurn,
@@ -19,7 +19,7 @@ import {
 } from './write-gaps.js'
 
 /** A member that the canary can write through. */
-export interface CanaryEndpoint {
+export interface CanaryEndpoint extends Link {
   readonly member: string
   readonly writer: LeasedWriter
   close(): void
@@ -36,6 +36,7 @@ interface LeasedKeyOptions {
   readonly leaseSeconds: number
   /** Returns true once the canary has stopped, which ends all retries. */
   readonly isOver: () => boolean
+  readonly onFailover: (next: CanaryEndpoint) => void
 }
 
 /** The canary's key, which expires with its lease. Writes use one endpoint until it fails, then the next. */
@@ -106,14 +107,19 @@ class LeasedKey {
     for (const endpoint of endpoints) endpoint.close()
   }
 
-  #writer(): LeasedWriter {
+  currentEndpoint(): CanaryEndpoint {
     const { endpoints } = this.#options
-    return endpoints[this.#failovers % endpoints.length]!.writer
+    return endpoints[this.#failovers % endpoints.length]!
+  }
+
+  #writer(): LeasedWriter {
+    return this.currentEndpoint().writer
   }
 
   #failOver(): void {
     this.#failovers++
     this.#renewing = undefined
+    this.#options.onFailover(this.currentEndpoint())
   }
 
   /** Gets a new lease for the next write, unless one is already being granted. */
@@ -183,8 +189,8 @@ export interface Canary {
   gap(): LongestGap
   /** Like `gap`, but without the gaps that began before `endPreparation`. `max-write-gap` limits this one. */
   limitedGap(): WriteGap | undefined
-  /** Until `endPreparation`, ignores the times at which `ping` is late; see congestion.ts. */
-  beginPreparation(ping: () => Promise<unknown>): Promise<void>
+  /** Until `endPreparation`, ignores the times at which the link in use is congested; see congestion.ts. */
+  beginPreparation(): Promise<void>
   endPreparation(): void
   /** Returns the total of the ignored times, in milliseconds. */
   ignoredMs(): number
@@ -216,7 +222,14 @@ export const startCanary = async ({
   leaseSeconds = 60,
 }: CanaryOptions): Promise<CanaryStart> => {
   let stoppedAt: number | undefined
-  const key = new LeasedKey({ endpoints, tryMs, leaseSeconds, isOver: () => stoppedAt !== undefined })
+  let congestion: Congestion | undefined
+  const key = new LeasedKey({
+    endpoints,
+    tryMs,
+    leaseSeconds,
+    isOver: () => stoppedAt !== undefined,
+    onFailover: (next) => congestion?.follow(next),
+  })
   const reasons = await key.begin()
   if (reasons) {
     await key.remove()
@@ -228,7 +241,6 @@ export const startCanary = async ({
   let limited: WriteGaps | undefined = gaps
   let wake = (): void => {}
   const clock = (): number => stoppedAt ?? performance.now()
-  let congestion: Congestion | undefined
   let ignoredMs = 0
   /** Takes the congestion since the last call out of the open gap, and returns whether there was any. */
   const ignoreCongestion = (): boolean => {
@@ -262,7 +274,10 @@ export const startCanary = async ({
     canary: {
       gap: () => writeGapSoFar(gaps, clock()),
       limitedGap: () => limited && writeGapSoFar(limited, clock()),
-      beginPreparation: async (ping) => void (congestion = await watchCongestion(ping)),
+      beginPreparation: async () => {
+        congestion = await watchCongestion(endpoints)
+        congestion.follow(key.currentEndpoint())
+      },
       endPreparation: () => {
         congestion?.stop()
         limited = undefined

@@ -4,37 +4,55 @@
  * in the same queue, but does not depend on etcd.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
+import type { HostSession } from '../ssh/port.js'
 
 const PING_EVERY_MS = 25
-/** A ping that takes this much longer than the fastest one has waited in a queue. */
+/** A ping that takes this much longer than the fastest one on its link has waited in a queue. */
 const LATE_BY_MS = 100
 
+export type Link = Pick<HostSession, 'ping'>
+
 export interface Congestion {
+  /** Keeps pinging this link instead of the previous one, whose queue no longer delays the writes. */
+  follow(link: Link): void
   /** Returns the total time of the late pings, including one that is still open, in milliseconds. */
   totalMs(): number
   stop(): void
 }
 
-/** Pings until it is stopped. Call it while the connections are idle: it waits for the first response. */
-export const watchCongestion = async (ping: () => Promise<unknown>): Promise<Congestion> => {
-  let began = performance.now()
-  let stoppedAt: number | undefined
-  let fastestMs = Infinity
-  let finishedMs = 0
-  const currentMs = (): number => (stoppedAt ?? performance.now()) - began
-  const totalMs = (): number => finishedMs + (currentMs() > fastestMs + LATE_BY_MS ? currentMs() : 0)
-  const pingOnce = async (): Promise<void> => {
+/** Call this while the links are idle: it waits for one ping on each, to learn their round-trip times. */
+export const watchCongestion = async (links: readonly Link[]): Promise<Congestion> => {
+  const fastestMs = new Map<Link, number>()
+  const fastestOn = (link: Link): number => fastestMs.get(link) ?? Infinity
+  const ping = async (link: Link): Promise<void> => {
+    const began = performance.now()
     // The pause is part of the measured time, so that a blocked event loop makes the ping late too.
-    await Promise.allSettled([ping(), sleep(PING_EVERY_MS, undefined, { ref: false })])
-    if (stoppedAt !== undefined) return
+    await Promise.allSettled([link.ping(), sleep(PING_EVERY_MS, undefined, { ref: false })])
+    fastestMs.set(link, Math.min(fastestOn(link), performance.now() - began))
+  }
+  await Promise.all(links.map(ping))
+
+  let open: { readonly link: Link; readonly began: number } | undefined
+  let finishedMs = 0
+  let isStopped = false
+  const totalMs = (): number => {
+    if (!open) return finishedMs
+    const ms = performance.now() - open.began
+    return finishedMs + (ms > fastestOn(open.link) + LATE_BY_MS ? ms : 0)
+  }
+  const follow = (link: Link): void => {
+    if (isStopped) return
     finishedMs = totalMs()
-    fastestMs = Math.min(fastestMs, currentMs())
-    began = performance.now()
+    const own = { link, began: performance.now() }
+    open = own
+    void ping(link).then(() => {
+      if (open === own) follow(link)
+    })
   }
-  const keepPinging = async (): Promise<void> => {
-    while (stoppedAt === undefined) await pingOnce()
+  const stop = (): void => {
+    finishedMs = totalMs()
+    open = undefined
+    isStopped = true
   }
-  await pingOnce()
-  void keepPinging()
-  return { totalMs, stop: () => void (stoppedAt ??= performance.now()) }
+  return { follow, totalMs, stop }
 }

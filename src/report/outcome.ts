@@ -52,6 +52,8 @@ export interface WriteGap {
   readonly during?: MemberPhase | undefined
   /** Writes that failed. */
   readonly failed: number
+  /** Milliseconds of the preparation that the other figures do not cover, because SSH was congested. */
+  readonly unmeasuredMs?: number | undefined
   /** The value of `max-write-gap` in milliseconds; absent if there is no limit. */
   readonly limitMs?: number | undefined
   /** The longest gap during each member's turn, in the order of the turns. */

@@ -79,7 +79,7 @@ export const PUBLISHED_FIELDS = {
   Difference: 'member what detail',
   Finding: 'kind remedy member next advice:AdvisedRun problem down',
   LaterLeg: 'version caStep summary',
-  WriteGap: 'longestMs during:MemberPhase failed limitMs turns:TurnGap',
+  WriteGap: 'longestMs during:MemberPhase failed unmeasuredMs limitMs turns:TurnGap',
   MemberPhase: 'member phase',
   TurnGap: 'name ms',
   SnapshotTaken: 'path member sha256 revision size hash totalKeys deleted proven copy comparedWith unchecked',

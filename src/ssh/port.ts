@@ -79,7 +79,7 @@ export interface HostSession {
    */
   openTcp(address: string, port: number, timeoutMs: number): Promise<Duplex>
   /** Resolves once sshd has read all that was sent so far, or the connection has ended. */
-  readonly ping?: () => Promise<void>
+  readonly ping: () => Promise<void>
   /**
    * Ends the connection, and logs in again to a host that has rebooted. It must show the same host key.
    * Throws Failure, and all other calls fail until this one has succeeded.

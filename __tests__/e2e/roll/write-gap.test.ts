@@ -15,8 +15,10 @@ test("an upload that fills the runner's slow link causes neither a write gap nor
   onTestFinished(() => route.close())
   const result = await cluster.go(VERSION, await route.inputs(VERSION))
   passed(result)
-  const { failed, longestMs, during } = reportOf(result).writeGap!
+  const { failed, longestMs, during, unmeasuredMs } = reportOf(result).writeGap!
   expect(failed).toBe(0)
   expect(during?.phase === 'preparation' ? longestMs : 0).toBeLessThan(1000)
+  expect(unmeasuredMs).toBeGreaterThan(1000)
+  expect(result.summary).toMatch(/no failed writes · not measured for .* of the preparation/)
   expect(result.log).toMatch(/write gap was not measured for .* SSH connections were congested/)
 })

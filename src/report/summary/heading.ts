@@ -24,7 +24,7 @@ export const totalMs = ({ timings }: Outcome): number => timings.reduce((sum, { 
 
 const writeGapLine = (outcome: Outcome): readonly Piece[] => {
   if (outcome.writeGap === undefined) return []
-  const { longestMs, during, failed, limitMs } = outcome.writeGap
+  const { longestMs, during, failed, unmeasuredMs, limitMs } = outcome.writeGap
   const applies = during?.phase === 'preparation' ? ' for the restarts' : ''
   const notes = [
     ...(during ? [escapeMarkdown(describePhase(during))] : []),
@@ -34,6 +34,7 @@ const writeGapLine = (outcome: Outcome): readonly Piece[] => {
     `Took ${formatDuration(totalMs(outcome))}`,
     `**longest write gap ${formatDuration(Math.ceil(longestMs))}**${notes && ` (${notes})`}`,
     failed === 0 ? 'no failed writes' : count(failed, 'failed write'),
+    ...(unmeasuredMs ? [`not measured for ${formatDuration(unmeasuredMs)} of the preparation`] : []),
   ]
   return [block(figures.join(' · '))]
 }

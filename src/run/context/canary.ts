@@ -57,6 +57,7 @@ const startGatewayCanary = async (
     return {
       member: member.name,
       writer: gatewayWriter(agent, member.clientUrl, undefined, site.login),
+      ping: site.ping,
       close: () => agent.destroy(),
     }
   })
@@ -69,6 +70,7 @@ const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart
     return {
       member: member.name,
       writer: etcdctlWriter({ run: etcdctlOn(site), access }),
+      ping: site.ping,
       close: () => {},
     }
   })

@@ -15,7 +15,6 @@ import { beginCanary } from './canary.js'
 
 /** The limit for stopping after a cancel. An unresponsive host must not use up the time for reporting. */
 const STOP_MS = 1200
-const REPORTED_CONGESTION_MS = 1000
 
 interface Interval {
   readonly from: number
@@ -68,7 +67,7 @@ export const startWriteProbe = async (
   const canary = start
   if (!canary) return undefined
   const from = performance.now()
-  if (isEarly) await canary.beginPreparation(() => Promise.all(sites.map(async (site) => site.ping?.())))
+  if (isEarly) await canary.beginPreparation()
   let preparedAt = isEarly ? Infinity : from
   return {
     canary,
@@ -84,11 +83,7 @@ export const startWriteProbe = async (
         { member: '', phase: 'preparation', from, to: preparedAt },
         ...(run.progress.phases ?? []),
       ])
-      record(run, { longestMs, during, failed, turns })
-      if (canary.ignoredMs() >= REPORTED_CONGESTION_MS)
-        run.ci.info(
-          `The write gap was not measured for ${formatDuration(Math.ceil(canary.ignoredMs()))} of the preparation, because the SSH connections were congested`,
-        )
+      record(run, { longestMs, during, failed, unmeasuredMs: Math.ceil(canary.ignoredMs()), turns })
     },
   }
 }
@@ -101,12 +96,17 @@ const record = ({ ci, inputs, progress }: Run, gap: WriteGap): void => {
     longestMs,
     during,
     failed: gap.failed + (before?.failed ?? 0),
+    unmeasuredMs: (gap.unmeasuredMs ?? 0) + (before?.unmeasuredMs ?? 0),
     limitMs: inputs.desired.roll.maxWriteGapMs,
     turns: [...(before?.turns ?? []), ...(gap.turns ?? [])],
   }
   const phase = gap.during ? ` (${describePhase(gap.during)})` : ''
   const longest = formatDuration(Math.ceil(gap.longestMs))
   ci.info(`total: longest write gap ${longest}${phase}, ${count(gap.failed, 'failed write')}`)
+  if (gap.unmeasuredMs)
+    ci.info(
+      `The write gap was not measured for ${formatDuration(gap.unmeasuredMs)} of the preparation, because the SSH connections were congested`,
+    )
 }
 
 /** Keeps the probe of a preparation until `handOver` gives it to the roll, or until it is stopped. */

@@ -41,7 +41,7 @@ export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Dis
     hold,
     openTcp: takingDetours(openTcp, detours),
     close,
-    ...(ping && { ping }),
+    ping,
     ...(reconnect && { reconnect }),
     ...(detours && { detours }),
     ...(login && { login }),
