@@ -60,10 +60,10 @@ const leaveSlowSyncs = async (lab: Lab): Promise<void> => {
   await write(20)
 }
 
-const HEALTH_LIMITS = { trips: 10, commands: 12, etcdctls: 10, kilobytes: 4200 }
+const HEALTH_LIMITS = { trips: 10, commands: 12, etcdctls: 10, kilobytes: 3950 }
 
 test.each<[string, string, typeof HEALTH_LIMITS, prepare?: typeof leaveSlowSyncs]>([
-  ['a deploy with nothing to change', 'deploy', { trips: 12, commands: 12, etcdctls: 12, kilobytes: 5250 }],
+  ['a deploy with nothing to change', 'deploy', { trips: 12, commands: 12, etcdctls: 12, kilobytes: 4950 }],
   ['health', 'health', HEALTH_LIMITS],
   ['health on a member with earlier slow syncs', 'health', HEALTH_LIMITS, leaveSlowSyncs],
 ])(
