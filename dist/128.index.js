@@ -10,9 +10,9 @@ exports.modules = {
 /* harmony export */   k: function() { return /* binding */ ProxyAgent; }
 /* harmony export */ });
 class ProxyAgent {
-    constructor() {
-        throw new Error('undici is not in this bundle');
-    }
+	constructor() {
+		throw new Error('undici is not in this bundle');
+	}
 }
 
 
@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -24,69 +24,69 @@ exports.modules = {
 
 
 const isTaken = (path) => {
-    try {
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
-        return true;
-    }
-    catch {
-        return false;
-    }
+	try {
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.lstatSync)(path);
+		return true;
+	}
+	catch {
+		return false;
+	}
 };
 const firstUnused = (name, isUsed = isTaken) => {
-    for (let number = 1;; number++) {
-        const candidate = number === 1 ? name : `${name}-${number}`;
-        if (!isUsed(candidate))
-            return candidate;
-    }
+	for (let number = 1;; number++) {
+		const candidate = number === 1 ? name : `${name}-${number}`;
+		if (!isUsed(candidate))
+			return candidate;
+	}
 };
 const writeNewFiles = (files, changed) => {
-    const created = [];
-    const create = (path, content, mode) => {
-        // The file is noted before it is filled, so that a full disk leaves no half of a key behind.
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
-        created.push(path);
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncContent */ .D6)(path);
-    };
-    const undo = (path, why, next, cause) => {
-        for (const file of created)
-            (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmSync)(file, { force: true });
-        return new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot write ${path}`, why, next, cause });
-    };
-    for (const { path, text, isPrivate } of files) {
-        try {
-            if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(path, 'utf8') === text)
-                continue;
-            (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true, mode: isPrivate ? 0o700 : 0o777 });
-            create(path, text, isPrivate ? 0o600 : 0o666);
-        }
-        catch (cause) {
-            const isInTheWay = isTaken(path) && !created.includes(path);
-            const why = isInTheWay ? 'it already exists, and init does not overwrite files' : (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause);
-            const flags = isPrivate ? '--keys-dir' : '--cluster or --workflow';
-            throw undo(path, why, `choose another path with ${flags}`, cause);
-        }
-    }
-    try {
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectories */ .X1)(...created.map((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path)));
-    }
-    catch (cause) {
-        throw undo(created.join(', '), (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'check the disk, and run init again', cause);
-    }
-    if (changed === undefined)
-        return;
-    try {
-        // It gets its new text in one step, and a symbolic link to it stays one.
-        const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .realPath */ .Ye)(changed.path);
-        const draft = firstUnused(`${path}.new`);
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
-        create(draft, Buffer.from(changed.text, changed.encoding), (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).mode : 0o666);
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.renameSync)(draft, path);
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectories */ .X1)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
-    }
-    catch (cause) {
-        throw undo(changed.path, (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'choose another file with --config', cause);
-    }
+	const created = [];
+	const create = (path, content, mode) => {
+		// The file is noted before it is filled, so that a full disk leaves no half of a key behind.
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, '', { flag: 'wx', mode });
+		created.push(path);
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, content, { flag: 'r+' });
+		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncContent */ .D6)(path);
+	};
+	const undo = (path, why, next, cause) => {
+		for (const file of created)
+			(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.rmSync)(file, { force: true });
+		return new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot write ${path}`, why, next, cause });
+	};
+	for (const { path, text, isPrivate } of files) {
+		try {
+			if ((0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) && (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.readFileSync)(path, 'utf8') === text)
+				continue;
+			(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true, mode: isPrivate ? 0o700 : 0o777 });
+			create(path, text, isPrivate ? 0o600 : 0o666);
+		}
+		catch (cause) {
+			const isInTheWay = isTaken(path) && !created.includes(path);
+			const why = isInTheWay ? 'it already exists, and init does not overwrite files' : (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause);
+			const flags = isPrivate ? '--keys-dir' : '--cluster or --workflow';
+			throw undo(path, why, `choose another path with ${flags}`, cause);
+		}
+	}
+	try {
+		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectories */ .X1)(...created.map((path) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path)));
+	}
+	catch (cause) {
+		throw undo(created.join(', '), (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'check the disk, and run init again', cause);
+	}
+	if (changed === undefined)
+		return;
+	try {
+		// It gets its new text in one step, and a symbolic link to it stays one.
+		const path = (0,_git_js__WEBPACK_IMPORTED_MODULE_4__/* .realPath */ .Ye)(changed.path);
+		const draft = firstUnused(`${path}.new`);
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path), { recursive: true });
+		create(draft, Buffer.from(changed.text, changed.encoding), (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.existsSync)(path) ? (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.statSync)(path).mode : 0o666);
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.renameSync)(draft, path);
+		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncDirectories */ .X1)((0,node_path__WEBPACK_IMPORTED_MODULE_1__.dirname)(path));
+	}
+	catch (cause) {
+		throw undo(changed.path, (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(cause), 'choose another file with --config', cause);
+	}
 };
 
 
@@ -151,71 +151,71 @@ var yaml = __webpack_require__(90851);
 
 const LISTS = ['hosts', 'etcd-args', 'certificate-sans'];
 const addCluster = (file, name, values, wave) => {
-    const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
-        const lines = text.split('\n');
-        return [key, LISTS.includes(key) && text !== '' && !lines.includes('') ? lines : text];
-    }));
-    const before = (0,clusters_file/* parseClustersFile */.JG)(file.path, file.text);
-    const text = withEntry(file.text, name, { wave, ...entry });
-    const after = (0,clusters_file/* parseClustersFile */.JG)(file.path, text);
-    // A file without clusters has a problem that the new one fixes.
-    if (after.problems.length > 0 && before.problems.length > 0)
-        throw (0,table/* inputFailure */.vQ)(before.problems);
-    const cluster = after.clusters.at(-1);
-    const isSame = after.problems.length === 0 &&
-        (0,external_node_util_.isDeepStrictEqual)(after.clusters.slice(0, -1).map(meaningOf), before.clusters.map(meaningOf)) &&
-        Object.entries(values).every(([key, value]) => cluster && meaningOf(cluster).texts[key] === value);
-    if (cluster?.name === name && isSame)
-        return { text, cluster };
-    throw new src_failure/* Failure */.HR({
-        what: `cannot add ${name} to ${file.path}`,
-        why: 'the entry cannot be inserted without changing the meaning of the file',
-        next: 'write another file with --config, and copy the cluster from there',
-    });
+	const entry = Object.fromEntries(Object.entries(values).map(([key, text]) => {
+		const lines = text.split('\n');
+		return [key, LISTS.includes(key) && text !== '' && !lines.includes('') ? lines : text];
+	}));
+	const before = (0,clusters_file/* parseClustersFile */.JG)(file.path, file.text);
+	const text = withEntry(file.text, name, { wave, ...entry });
+	const after = (0,clusters_file/* parseClustersFile */.JG)(file.path, text);
+	// A file without clusters has a problem that the new one fixes.
+	if (after.problems.length > 0 && before.problems.length > 0)
+		throw (0,table/* inputFailure */.vQ)(before.problems);
+	const cluster = after.clusters.at(-1);
+	const isSame = after.problems.length === 0 &&
+		(0,external_node_util_.isDeepStrictEqual)(after.clusters.slice(0, -1).map(meaningOf), before.clusters.map(meaningOf)) &&
+		Object.entries(values).every(([key, value]) => cluster && meaningOf(cluster).texts[key] === value);
+	if (cluster?.name === name && isSame)
+		return { text, cluster };
+	throw new src_failure/* Failure */.HR({
+		what: `cannot add ${name} to ${file.path}`,
+		why: 'the entry cannot be inserted without changing the meaning of the file',
+		next: 'write another file with --config, and copy the cluster from there',
+	});
 };
 const meaningOf = ({ name, wave, values }) => ({
-    name,
-    wave,
-    texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
+	name,
+	wave,
+	texts: Object.fromEntries([...values].map(([key, { text }]) => [key, text])),
 });
 const withEntry = (text, name, entry) => {
-    const { isMap, isScalar, parseDocument, stringify } = (0,yaml/* yaml */.o)();
-    const top = parseDocument(text).contents;
-    const pairs = isMap(top) ? top.items : [];
-    const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters');
-    const clusters = pairs[index]?.value;
-    if (isMap(clusters) && clusters.flow)
-        return intoFlow(text, clusters, { [name]: entry });
-    if (isMap(top) && top.flow)
-        return intoFlow(text, top, { clusters: { [name]: entry } });
-    const lineStart = (offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
-    const columnOf = ({ range: [start] }) => text.slice(lineStart(start), start).replace('\uFEFF', '').length;
-    const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
-    const first = isMap(clusters) ? clusters.items[0] : undefined;
-    const indent = first ? columnOf(first.key) - margin : 2;
-    const next = index < 0 ? undefined : pairs[index + 1];
-    const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
-    const head = index < 0 ? text.slice(0, limit) : withoutLastRemarks(text.slice(0, limit), margin + indent);
-    const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
-    const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
-        .split('\n')
-        .slice(index < 0 ? 0 : 1, -1)
-        .map((line) => `${' '.repeat(margin)}${line}${lineEnd}`);
-    const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
-    return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
+	const { isMap, isScalar, parseDocument, stringify } = (0,yaml/* yaml */.o)();
+	const top = parseDocument(text).contents;
+	const pairs = isMap(top) ? top.items : [];
+	const index = pairs.findIndex(({ key }) => isScalar(key) && key.value === 'clusters');
+	const clusters = pairs[index]?.value;
+	if (isMap(clusters) && clusters.flow)
+		return intoFlow(text, clusters, { [name]: entry });
+	if (isMap(top) && top.flow)
+		return intoFlow(text, top, { clusters: { [name]: entry } });
+	const lineStart = (offset) => text.slice(0, offset).lastIndexOf('\n') + 1;
+	const columnOf = ({ range: [start] }) => text.slice(lineStart(start), start).replace('\uFEFF', '').length;
+	const margin = pairs[0] ? columnOf(pairs[0].key) : 0;
+	const first = isMap(clusters) ? clusters.items[0] : undefined;
+	const indent = first ? columnOf(first.key) - margin : 2;
+	const next = index < 0 ? undefined : pairs[index + 1];
+	const limit = next ? lineStart(next.key.range[0]) : (/^\.\.\.(?=\s|$)/m.exec(text)?.index ?? text.length);
+	const head = index < 0 ? text.slice(0, limit) : withoutLastRemarks(text.slice(0, limit), margin + indent);
+	const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
+	const lines = stringify({ clusters: { [name]: entry } }, { indent, lineWidth: 0, singleQuote: true })
+		.split('\n')
+		.slice(index < 0 ? 0 : 1, -1)
+		.map((line) => `${' '.repeat(margin)}${line}${lineEnd}`);
+	const gap = /^\uFEFF?$/.test(head) || head.endsWith('\n') ? '' : lineEnd;
+	return `${head}${gap}${lines.join('')}${text.slice(head.length)}`;
 };
 const withoutLastRemarks = (text, column) => {
-    const lines = text.split(/(?<=\n)/);
-    const last = lines.findLastIndex((line) => {
-        const words = line.trimStart();
-        return words !== '' && !(words.startsWith('#') && line.length - words.length <= column);
-    });
-    return lines.slice(0, last + 1).join('');
+	const lines = text.split(/(?<=\n)/);
+	const last = lines.findLastIndex((line) => {
+		const words = line.trimStart();
+		return words !== '' && !(words.startsWith('#') && line.length - words.length <= column);
+	});
+	return lines.slice(0, last + 1).join('');
 };
 const intoFlow = (text, map, addition) => {
-    const last = map.items.at(-1);
-    const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
-    return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
+	const last = map.items.at(-1);
+	const at = last ? (last.value ?? last.key).range[1] : map.range[0] + 1;
+	return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
 };
 
 ;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
@@ -254,227 +254,227 @@ const inCapitals = (name) => name.toUpperCase().replace(/[.-]/g, '_');
 const secretPrefix = (environment) => `${inCapitals(environment)}_`;
 const secretName = ({ server, environment }, name) => `${server === 'gitea' ? secretPrefix(environment) : ''}${inCapitals(name)}`;
 const workflowPaths = (deploy) => {
-    const { dir, name, ext } = (0,external_node_path_.parse)(deploy);
-    const beside = (purpose) => (0,external_node_path_.format)({ dir, name: `${name}-${purpose}`, ext });
-    return { deploy, plan: beside('plan'), health: beside('health'), backup: beside('backup') };
+	const { dir, name, ext } = (0,external_node_path_.parse)(deploy);
+	const beside = (purpose) => (0,external_node_path_.format)({ dir, name: `${name}-${purpose}`, ext });
+	return { deploy, plan: beside('plan'), health: beside('health'), backup: beside('backup') };
 };
 const hasMirrorLogin = (inputs) => (0,mirror/* holdsMirrorLogin */.JT)('download-base-url', inputs['download-base-url'] ?? '');
 const secretInputs = (inputs, job) => [
-    'ssh-private-key',
-    ...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? ['ca-key'] : []),
-    ...(inputs['sudo-password'] ? ['sudo-password'] : []),
-    ...(inputs['client-key'] ? ['client-key'] : []),
-    ...(inputs['etcd-password'] ? ['etcd-password'] : []),
-    ...(hasMirrorLogin(inputs) ? ['download-base-url'] : []),
+	'ssh-private-key',
+	...(job === 'changes' && inputs['ca-cert'] && !inputs['ca-sign-command'] ? ['ca-key'] : []),
+	...(inputs['sudo-password'] ? ['sudo-password'] : []),
+	...(inputs['client-key'] ? ['client-key'] : []),
+	...(inputs['etcd-password'] ? ['etcd-password'] : []),
+	...(hasMirrorLogin(inputs) ? ['download-base-url'] : []),
 ];
 const toYaml = (value, collectionStyle = 'flow') => (0,yaml/* yaml */.o)().stringify(value, { lineWidth: 0, singleQuote: true, flowCollectionPadding: false, collectionStyle });
 const inline = (value) => toYaml(value).trimEnd();
 const indented = (texts) => texts.map((text) => text.replace(/^/gm, '  '));
 const environmentLines = ({ environment, server }, { id }) => {
-    if (server === 'gitea')
-        return [];
-    const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment));
-    // A server that does not know `deployment` rejects the whole workflow.
-    return id === 'deploy' || server !== 'github.com'
-        ? [`environment: ${name}`]
-        : [`environment: { name: ${name}, deployment: false }`];
+	if (server === 'gitea')
+		return [];
+	const name = inline(id === 'deploy' ? environment : readOnlyEnvironment(environment));
+	// A server that does not know `deployment` rejects the whole workflow.
+	return id === 'deploy' || server !== 'github.com'
+		? [`environment: ${name}`]
+		: [`environment: { name: ${name}, deployment: false }`];
 };
 const renderJob = (settings, all, spec) => {
-    const { cluster, runsOn, uses } = settings;
-    const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
-    const config = fromRoot(settings, settings.configPath);
-    const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks');
-    const inputs = {
-        operation: id,
-        cluster,
-        ...(config !== clusters_file/* CLUSTERS_FILE */.ZW && { config }),
-        ...spec.inputs,
-        // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
-        ...Object.fromEntries(clusters_file/* RUN_BESIDE_SECRETS */.$C.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
-        ...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
-    };
-    const inputLines = toYaml(inputs, 'block')
-        .trimEnd()
-        .replace(/^expect-plan: \$/m, `${FALLBACK_COMMENT}\n$&`);
-    const steps = [
-        `- uses: ${CHECKOUT}`,
-        ...indented(checkout.length === 0
-            ? ['with: { persist-credentials: false }']
-            : ['with:', ...indented(['persist-credentials: false', ...checkout])]),
-        ...before,
-        '- id: etcd',
-        ...indented([
-            ...(spec.condition ? [`if: ${spec.condition}`] : []),
-            `uses: ${uses}${howToPin(uses)}`,
-            'with:',
-            ...indented([inputLines]),
-        ]),
-        ...after,
-    ];
-    const body = [
-        `name: ${id}`,
-        ...lines,
-        `runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
-        `timeout-minutes: ${minutes}`,
-        ...environmentLines(settings, spec),
-        'permissions:',
-        ...indented(['contents: read # to check out the cluster file', ...permissions]),
-        'steps:',
-        ...indented(steps),
-    ];
-    return [`${id}:`, ...indented(body)].join('\n');
+	const { cluster, runsOn, uses } = settings;
+	const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
+	const config = fromRoot(settings, settings.configPath);
+	const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks');
+	const inputs = {
+		operation: id,
+		cluster,
+		...(config !== clusters_file/* CLUSTERS_FILE */.ZW && { config }),
+		...spec.inputs,
+		// Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
+		...Object.fromEntries(clusters_file/* RUN_BESIDE_SECRETS */.$C.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
+		...Object.fromEntries(secrets.map((name) => [name, `\${{ secrets.${secretName(settings, name)} }}`])),
+	};
+	const inputLines = toYaml(inputs, 'block')
+		.trimEnd()
+		.replace(/^expect-plan: \$/m, `${FALLBACK_COMMENT}\n$&`);
+	const steps = [
+		`- uses: ${CHECKOUT}`,
+		...indented(checkout.length === 0
+			? ['with: { persist-credentials: false }']
+			: ['with:', ...indented(['persist-credentials: false', ...checkout])]),
+		...before,
+		'- id: etcd',
+		...indented([
+			...(spec.condition ? [`if: ${spec.condition}`] : []),
+			`uses: ${uses}${howToPin(uses)}`,
+			'with:',
+			...indented([inputLines]),
+		]),
+		...after,
+	];
+	const body = [
+		`name: ${id}`,
+		...lines,
+		`runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
+		`timeout-minutes: ${minutes}`,
+		...environmentLines(settings, spec),
+		'permissions:',
+		...indented(['contents: read # to check out the cluster file', ...permissions]),
+		'steps:',
+		...indented(steps),
+	];
+	return [`${id}:`, ...indented(body)].join('\n');
 };
 const fromRoot = ({ root }, path) => (0,external_node_path_.relative)(root, path).replaceAll('\\', '/');
 const howToPin = (uses) => {
-    const tag = /@(v\d+)$/.exec(uses)?.[1];
-    return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : '';
+	const tag = /@(v\d+)$/.exec(uses)?.[1];
+	return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : '';
 };
 const changeFilters = (settings) => {
-    const { branches, configPath, cluster } = settings;
-    const paths = [configPath, (0,external_node_path_.join)(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path));
-    return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`]);
+	const { branches, configPath, cluster } = settings;
+	const paths = [configPath, (0,external_node_path_.join)(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path));
+	return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`]);
 };
 const ifGitHub = ({ server }, text) => server === 'gitea' ? [] : [text];
 const deployWorkflow = (settings) => {
-    const isReviewed = settings.ci === 'github-review';
-    return {
-        about: isReviewed
-            ? [
-                'After a merge, applies the plan that the plan workflow posted on the pull request.',
-                'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
-            ]
-            : [
-                'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
-                settings.server === 'gitea'
-                    ? 'That job starts without approval.'
-                    : "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
-            ],
-        group: isReviewed ? 'deploy-reviewed' : 'deploy',
-        on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
-        jobs: [
-            {
-                id: 'plan',
-                minutes: 10,
-                lines: [
-                    'outputs:',
-                    '  kind: ${{ steps.etcd.outputs.plan-kind }}',
-                    ...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
-                ],
-            },
-            {
-                id: 'deploy',
-                minutes: 120,
-                lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
-                permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
-                before: isReviewed ? [] : ifGitHub(settings, REFUSE_RERUN_STEP),
-                inputs: isReviewed
-                    ? { 'expect-plan': 'pull-request', ...TOKEN }
-                    : { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
-            },
-        ],
-    };
+	const isReviewed = settings.ci === 'github-review';
+	return {
+		about: isReviewed
+			? [
+				'After a merge, applies the plan that the plan workflow posted on the pull request.',
+				'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
+			]
+			: [
+				'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
+				settings.server === 'gitea'
+					? 'That job starts without approval.'
+					: "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+			],
+		group: isReviewed ? 'deploy-reviewed' : 'deploy',
+		on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
+		jobs: [
+			{
+				id: 'plan',
+				minutes: 10,
+				lines: [
+					'outputs:',
+					'  kind: ${{ steps.etcd.outputs.plan-kind }}',
+					...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+				],
+			},
+			{
+				id: 'deploy',
+				minutes: 120,
+				lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
+				permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
+				before: isReviewed ? [] : ifGitHub(settings, REFUSE_RERUN_STEP),
+				inputs: isReviewed
+					? { 'expect-plan': 'pull-request', ...TOKEN }
+					: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+			},
+		],
+	};
 };
 const planWorkflow = (settings) => ({
-    about: [
-        'Plans the result of merging a pull request. Pull requests from forks are skipped.',
-        'Posts the plan as one comment, and updates it on each push.',
-        `This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
-        ...ifGitHub(settings, 'In a public repository, an Actions policy must allow the pull_request_target event.'),
-    ],
-    group: 'plan/${{ github.event.pull_request.number }}',
-    on: [
-        'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
-        ...changeFilters(settings),
-    ],
-    jobs: [
-        {
-            id: 'plan',
-            minutes: 10,
-            lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
-            permissions: ['pull-requests: write # to post the plan'],
-            checkout: [
-                'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
-                "fetch-depth: 0 # includes the pull request's branch",
-            ],
-            before: [MERGE_STEP],
-            condition: "${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan",
-            inputs: {
-                config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
-                notify: 'comment',
-                ...TOKEN,
-            },
-        },
-    ],
+	about: [
+		'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+		'Posts the plan as one comment, and updates it on each push.',
+		`This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+		...ifGitHub(settings, 'In a public repository, an Actions policy must allow the pull_request_target event.'),
+	],
+	group: 'plan/${{ github.event.pull_request.number }}',
+	on: [
+		'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
+		...changeFilters(settings),
+	],
+	jobs: [
+		{
+			id: 'plan',
+			minutes: 10,
+			lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+			permissions: ['pull-requests: write # to post the plan'],
+			checkout: [
+				'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
+				"fetch-depth: 0 # includes the pull request's branch",
+			],
+			before: [MERGE_STEP],
+			condition: "${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan",
+			inputs: {
+				config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+				notify: 'comment',
+				...TOKEN,
+			},
+		},
+	],
 });
 const SCHEDULES = {
-    health: {
-        about: 'Checks the cluster and the age of its backups every 15 minutes.',
-        // GitHub drops the most runs at the start of an hour.
-        cron: '7,22,37,52 * * * *',
-        minutes: 10,
-    },
-    backup: {
-        about: 'Stores a verified snapshot on one of the hosts every night.',
-        cron: '47 1 * * *',
-        minutes: 60,
-    },
+	health: {
+		about: 'Checks the cluster and the age of its backups every 15 minutes.',
+		// GitHub drops the most runs at the start of an hour.
+		cron: '7,22,37,52 * * * *',
+		minutes: 10,
+	},
+	backup: {
+		about: 'Stores a verified snapshot on one of the hosts every night.',
+		cron: '47 1 * * *',
+		minutes: 60,
+	},
 };
 const MAX_SNAPSHOT_AGE = '30h';
 const scheduledWorkflow = (settings, id, inputs) => {
-    const { about, cron, minutes } = SCHEDULES[id];
-    const heartbeat = secretName(settings, `${id}-heartbeat-url`);
-    return {
-        about: [
-            `${about} One issue stays open while this fails.`,
-            `Scheduled runs can be delayed or dropped. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
-            ...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
-        ],
-        on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
-        jobs: [
-            {
-                id,
-                minutes,
-                condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
-                inputs: { ...inputs, notify: 'issue', ...TOKEN },
-                permissions: ['issues: write # to open, update and close the issue'],
-                after: [heartbeatStep(heartbeat)],
-            },
-        ],
-    };
+	const { about, cron, minutes } = SCHEDULES[id];
+	const heartbeat = secretName(settings, `${id}-heartbeat-url`);
+	return {
+		about: [
+			`${about} One issue stays open while this fails.`,
+			`Scheduled runs can be delayed or dropped. To detect that, set the secret ${heartbeat} to a monitor's URL.`,
+			...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
+		],
+		on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
+		jobs: [
+			{
+				id,
+				minutes,
+				condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
+				inputs: { ...inputs, notify: 'issue', ...TOKEN },
+				permissions: ['issues: write # to open, update and close the issue'],
+				after: [heartbeatStep(heartbeat)],
+			},
+		],
+	};
 };
 const renderWorkflows = (settings, inputs) => {
-    const { cluster } = settings;
-    const render = (purpose, { about, on, jobs, group = purpose }) => [
-        ...about.map((line) => `# ${line}`),
-        `name: etcd ${cluster} ${purpose}`,
-        'on:',
-        ...indented(on),
-        'permissions: {}',
-        'concurrency:',
-        `  group: etcd-${cluster}/${group}`,
-        '  cancel-in-progress: false',
-        'jobs:',
-        ...indented(jobs.map((job) => renderJob(settings, inputs, job))),
-        '',
-    ].join('\n');
-    // An input of the step would override the user's own limit in the cluster file.
-    const age = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE };
-    return {
-        deploy: render('deploy', deployWorkflow(settings)),
-        plan: render('plan', planWorkflow(settings)),
-        health: render('health', scheduledWorkflow(settings, 'health', age)),
-        backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
-    };
+	const { cluster } = settings;
+	const render = (purpose, { about, on, jobs, group = purpose }) => [
+		...about.map((line) => `# ${line}`),
+		`name: etcd ${cluster} ${purpose}`,
+		'on:',
+		...indented(on),
+		'permissions: {}',
+		'concurrency:',
+		`  group: etcd-${cluster}/${group}`,
+		'  cancel-in-progress: false',
+		'jobs:',
+		...indented(jobs.map((job) => renderJob(settings, inputs, job))),
+		'',
+	].join('\n');
+	// An input of the step would override the user's own limit in the cluster file.
+	const age = inputs['max-snapshot-age'] ? {} : { 'max-snapshot-age': MAX_SNAPSHOT_AGE };
+	return {
+		deploy: render('deploy', deployWorkflow(settings)),
+		plan: render('plan', planWorkflow(settings)),
+		health: render('health', scheduledWorkflow(settings, 'health', age)),
+		backup: render('backup', scheduledWorkflow(settings, 'backup', {})),
+	};
 };
 const workflowFiles = (request, inputs) => {
-    if (request.ci === 'none')
-        return [];
-    const paths = workflowPaths(request.workflowPath);
-    return Object.entries(renderWorkflows(request, inputs)).map(([purpose, text]) => ({
-        path: paths[purpose],
-        text,
-        isPrivate: false,
-    }));
+	if (request.ci === 'none')
+		return [];
+	const paths = workflowPaths(request.workflowPath);
+	return Object.entries(renderWorkflows(request, inputs)).map(([purpose, text]) => ({
+		path: paths[purpose],
+		text,
+		isPrivate: false,
+	}));
 };
 
 ;// CONCATENATED MODULE: ./src/init/repository.ts
@@ -492,128 +492,128 @@ const workflowFiles = (request, inputs) => {
 
 
 const usualConfigPath = (folder, root) => {
-    const path = (0,external_node_path_.join)(folder, clusters_file/* CLUSTERS_FILE */.ZW);
-    return folder === root || (0,external_node_fs_.existsSync)(path) ? path : usualConfigPath((0,external_node_path_.dirname)(folder), root);
+	const path = (0,external_node_path_.join)(folder, clusters_file/* CLUSTERS_FILE */.ZW);
+	return folder === root || (0,external_node_fs_.existsSync)(path) ? path : usualConfigPath((0,external_node_path_.dirname)(folder), root);
 };
 const ORIGIN = 'refs/remotes/origin/';
 const readRemotes = async (root, print) => {
-    const usual = ['main', 'master'];
-    const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* askGit */.gG)(root, 'remote', '--verbose');
-    if (urls === undefined)
-        print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
-    const head = urls === undefined ? '' : await (0,git/* askGit */.gG)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
-    return {
-        branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
-        host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
-    };
+	const usual = ['main', 'master'];
+	const urls = (0,git/* repositoryRoot */.Hn)(root) === undefined ? '' : await (0,git/* askGit */.gG)(root, 'remote', '--verbose');
+	if (urls === undefined)
+		print(`Warning: git cannot read ${root}, so init assumes that its default branch is main or master`);
+	const head = urls === undefined ? '' : await (0,git/* askGit */.gG)(root, 'symbolic-ref', `${ORIGIN}HEAD`);
+	return {
+		branches: head?.startsWith(ORIGIN) ? [head.slice(ORIGIN.length)] : usual,
+		host: !urls ? 'none' : /\bgithub\.com[:/]/i.test(urls) ? 'github.com' : 'other',
+	};
 };
 const readConfig = (path) => {
-    if (!(0,init_files/* isTaken */.Ck)(path))
-        return { path, text: '', encoding: 'utf8' };
-    let bytes;
-    try {
-        // This refuses what is too large, or no text.
-        (0,inputs_source/* readTextFile */.Gu)(path);
-        bytes = (0,external_node_fs_.readFileSync)(path);
-    }
-    catch (cause) {
-        const { code = (0,src_failure/* errorSentence */.O8)(cause) } = cause;
-        throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code, cause });
-    }
-    const encoding = bytes[0] === 0xff ? 'utf16le' : 'utf8';
-    const text = bytes.toString(encoding);
-    if (!text.includes('\0') && Buffer.from(text, encoding).equals(bytes))
-        return { path, text, encoding };
-    throw new src_failure/* Failure */.HR({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' });
+	if (!(0,init_files/* isTaken */.Ck)(path))
+		return { path, text: '', encoding: 'utf8' };
+	let bytes;
+	try {
+		// This refuses what is too large, or no text.
+		(0,inputs_source/* readTextFile */.Gu)(path);
+		bytes = (0,external_node_fs_.readFileSync)(path);
+	}
+	catch (cause) {
+		const { code = (0,src_failure/* errorSentence */.O8)(cause) } = cause;
+		throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code, cause });
+	}
+	const encoding = bytes[0] === 0xff ? 'utf16le' : 'utf8';
+	const text = bytes.toString(encoding);
+	if (!text.includes('\0') && Buffer.from(text, encoding).equals(bytes))
+		return { path, text, encoding };
+	throw new src_failure/* Failure */.HR({ what: `cannot extend ${path} in the encoding that it has`, next: 'save it as UTF-8' });
 };
 const existingClusters = (path) => (0,clusters_file/* parseClustersFile */.JG)(path, readConfig(path).text).clusters;
 const clusterNamesIn = (path) => existingClusters(path).map(({ name }) => name);
 const checkNewName = (name, others) => {
-    const next = 'choose another name (--cluster)';
-    if (!table/* CLUSTER_NAME */.H9.test(name))
-        throw new src_failure/* Failure */.HR({ what: 'the name of a cluster has up to 63 letters, digits, ".", "_" or "-"', next });
-    if (name === 'defaults')
-        throw new src_failure/* Failure */.HR({ what: 'defaults is a word of the file itself', next });
-    const environments = (cluster) => [
-        cluster.toLowerCase(),
-        readOnlyEnvironment(cluster.toLowerCase()),
-    ];
-    const other = others.find((one) => environments(one).some((its) => environments(name).includes(its)));
-    if (other === undefined)
-        return;
-    throw new src_failure/* Failure */.HR({
-        what: other.toLowerCase() === name.toLowerCase()
-            ? `the file already has a cluster named ${other}, and init replaces none`
-            : `${name} would share a GitHub environment with the cluster ${other}`,
-        next,
-    });
+	const next = 'choose another name (--cluster)';
+	if (!table/* CLUSTER_NAME */.H9.test(name))
+		throw new src_failure/* Failure */.HR({ what: 'the name of a cluster has up to 63 letters, digits, ".", "_" or "-"', next });
+	if (name === 'defaults')
+		throw new src_failure/* Failure */.HR({ what: 'defaults is a word of the file itself', next });
+	const environments = (cluster) => [
+		cluster.toLowerCase(),
+		readOnlyEnvironment(cluster.toLowerCase()),
+	];
+	const other = others.find((one) => environments(one).some((its) => environments(name).includes(its)));
+	if (other === undefined)
+		return;
+	throw new src_failure/* Failure */.HR({
+		what: other.toLowerCase() === name.toLowerCase()
+			? `the file already has a cluster named ${other}, and init replaces none`
+			: `${name} would share a GitHub environment with the cluster ${other}`,
+		next,
+	});
 };
 const inheritedInputs = (path, name, env) => {
-    const { cluster } = addCluster(readConfig(path), name, { hosts: '' });
-    const source = (0,inputs_source/* collectInputTexts */.DD)({
-        env: { HOME: env['HOME'] },
-        commandLine: { flags: new Map(), faults: [] },
-        plugin: false,
-        readFile: inputs_source/* readTextFile */.Gu,
-        file: { path, clusters: [cluster], problems: [] },
-        cluster,
-    });
-    if (source.problems.length > 0)
-        throw (0,table/* inputFailure */.vQ)(source.problems);
-    return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.origins).map((key) => [key, source.read(key)]));
+	const { cluster } = addCluster(readConfig(path), name, { hosts: '' });
+	const source = (0,inputs_source/* collectInputTexts */.DD)({
+		env: { HOME: env['HOME'] },
+		commandLine: { flags: new Map(), faults: [] },
+		plugin: false,
+		readFile: inputs_source/* readTextFile */.Gu,
+		file: { path, clusters: [cluster], problems: [] },
+		cluster,
+	});
+	if (source.problems.length > 0)
+		throw (0,table/* inputFailure */.vQ)(source.problems);
+	return Object.fromEntries(clusters_file/* FILE_KEYS */.AH.filter((key) => key in source.origins).map((key) => [key, source.read(key)]));
 };
 const PUBLIC_FILES = {
-    'ssh-known-hosts': 'known_hosts',
-    'ca-cert': 'ca.pem',
-    'client-cert': 'client.pem',
+	'ssh-known-hosts': 'known_hosts',
+	'ca-cert': 'ca.pem',
+	'client-cert': 'client.pem',
 };
 const splitUses = (uses) => {
-    const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
-    return { server, repository, ref };
+	const [, server, repository, ref] = /^(\w+:\/\/[^/]+\/)?([^/@]+\/[^/@]+)(?:\/[^@]*)?@(.+)$/.exec(uses) ?? [];
+	return { server, repository, ref };
 };
 const schemaAddress = ({ uses, root, configPath }) => {
-    const schema = 'docs/clusters.schema.json';
-    if (uses.startsWith('./'))
-        return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, uses, schema));
-    const { server, repository, ref } = splitUses(uses);
-    return server
-        ? `${server}${repository}/raw/${ref}/${schema}`
-        : `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
+	const schema = 'docs/clusters.schema.json';
+	if (uses.startsWith('./'))
+		return (0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), (0,external_node_path_.join)(root, uses, schema));
+	const { server, repository, ref } = splitUses(uses);
+	return server
+		? `${server}${repository}/raw/${ref}/${schema}`
+		: `https://raw.githubusercontent.com/${repository}/${ref}/${schema}`;
 };
 const pageAddress = ({ uses }, page) => {
-    if (uses.startsWith('./'))
-        return (0,external_node_path_.join)(uses, 'docs', page);
-    const { server, repository, ref } = splitUses(uses);
-    return server
-        ? `${server}${repository}/src/${ref}/docs/${page}`
-        : `https://github.com/${repository}/blob/${ref}/docs/${page}`;
+	if (uses.startsWith('./'))
+		return (0,external_node_path_.join)(uses, 'docs', page);
+	const { server, repository, ref } = splitUses(uses);
+	return server
+		? `${server}${repository}/src/${ref}/docs/${page}`
+		: `https://github.com/${repository}/blob/${ref}/docs/${page}`;
 };
 const describeInRepository = (request, inputs) => {
-    const { cluster, configPath, inherited, cwd } = request;
-    const folder = (0,external_node_path_.dirname)(configPath);
-    const files = [];
-    const values = {};
-    for (const name of new Set(['hosts', 'version', ...clusters_file/* FILE_KEYS */.AH])) {
-        const given = inputs[name]?.trim();
-        const text = given && (0,mirror/* holdsMirrorLogin */.JT)(name, given) ? (0,release/* publicUrl */.x6)((0,parse/* parseHttpUrl */.f$)(given)?.href ?? '') : given;
-        // A certificate for the person's own key is of no use to anybody else.
-        if (text === undefined || name === 'ssh-certificate' || clusters_file/* RUN_BESIDE_SECRETS */.$C.includes(name))
-            continue;
-        if (text === (inherited[name] ?? table/* DEFAULTS */.zY.get(name)))
-            continue;
-        const file = text && PUBLIC_FILES[name];
-        if (file)
-            files.push({ path: (0,external_node_path_.join)(folder, cluster, file), text: `${text}\n`, isPrivate: false });
-        const isRelative = text !== '' && (0,table/* specOf */.rI)(name).type === 'local-path' && !(0,external_node_path_.isAbsolute)(text);
-        values[name] = file
-            ? `@${cluster}/${file}`
-            : isRelative
-                ? (0,external_node_path_.relative)(folder, (0,external_node_path_.resolve)(cwd, text)) || '.'
-                : text;
-    }
-    const old = readConfig(configPath);
-    const text = old.text || `# yaml-language-server: $schema=${schemaAddress(request)}\n`;
-    return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files };
+	const { cluster, configPath, inherited, cwd } = request;
+	const folder = (0,external_node_path_.dirname)(configPath);
+	const files = [];
+	const values = {};
+	for (const name of new Set(['hosts', 'version', ...clusters_file/* FILE_KEYS */.AH])) {
+		const given = inputs[name]?.trim();
+		const text = given && (0,mirror/* holdsMirrorLogin */.JT)(name, given) ? (0,release/* publicUrl */.x6)((0,parse/* parseHttpUrl */.f$)(given)?.href ?? '') : given;
+		// A certificate for the person's own key is of no use to anybody else.
+		if (text === undefined || name === 'ssh-certificate' || clusters_file/* RUN_BESIDE_SECRETS */.$C.includes(name))
+			continue;
+		if (text === (inherited[name] ?? table/* DEFAULTS */.zY.get(name)))
+			continue;
+		const file = text && PUBLIC_FILES[name];
+		if (file)
+			files.push({ path: (0,external_node_path_.join)(folder, cluster, file), text: `${text}\n`, isPrivate: false });
+		const isRelative = text !== '' && (0,table/* specOf */.rI)(name).type === 'local-path' && !(0,external_node_path_.isAbsolute)(text);
+		values[name] = file
+			? `@${cluster}/${file}`
+			: isRelative
+				? (0,external_node_path_.relative)(folder, (0,external_node_path_.resolve)(cwd, text)) || '.'
+				: text;
+	}
+	const old = readConfig(configPath);
+	const text = old.text || `# yaml-language-server: $schema=${schemaAddress(request)}\n`;
+	return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files };
 };
 
 // EXTERNAL MODULE: ./src/cluster/places.ts
@@ -644,20 +644,20 @@ var hosts_text = __webpack_require__(98102);
 
 
 const hostsOfAnswer = (answer, inputs, resolvePath) => {
-    const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
-    const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
-    if (hosts.problems.length > 0)
-        throw new src_failure/* Failure */.HR({ what: hosts.problems.map(table/* renderProblem */.yM).join('\n  ') });
-    return hosts;
+	const part = answer.startsWith('@') ? readHostsFile(resolvePath(answer.slice(1))) : { text: answer };
+	const hosts = (0,hosts_text/* hostsAsList */.G)([part], { label: 'hosts', given: (0,inputs_source/* inputReaderFor */.$k)(inputs), readFile: inputs_source/* readTextFile */.Gu });
+	if (hosts.problems.length > 0)
+		throw new src_failure/* Failure */.HR({ what: hosts.problems.map(table/* renderProblem */.yM).join('\n  ') });
+	return hosts;
 };
 const readHostsFile = (path) => {
-    try {
-        return { path, text: (0,inputs_source/* readTextFile */.Gu)(path) };
-    }
-    catch (error) {
-        const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
-        throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code === 'ENOENT' ? 'it does not exist' : code });
-    }
+	try {
+		return { path, text: (0,inputs_source/* readTextFile */.Gu)(path) };
+	}
+	catch (error) {
+		const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
+		throw new src_failure/* Failure */.HR({ what: `cannot read ${path}`, why: code === 'ENOENT' ? 'it does not exist' : code });
+	}
 };
 
 ;// CONCATENATED MODULE: ./src/init/server.ts
@@ -665,19 +665,19 @@ const readHostsFile = (path) => {
 
 const GITHUB_DIRECTORY = '.github/workflows';
 const hasFiles = (directory) => {
-    try {
-        return (0,external_node_fs_.readdirSync)(directory).length > 0;
-    }
-    catch {
-        return false;
-    }
+	try {
+		return (0,external_node_fs_.readdirSync)(directory).length > 0;
+	}
+	catch {
+		return false;
+	}
 };
 const giteaDirectory = (root) => ['.forgejo/workflows', '.gitea/workflows'].find((directory) => hasFiles((0,external_node_path_.join)(root, directory)));
 const detectServer = (root, uses, { host }) => {
-    // GitHub does not accept a URL in `uses`.
-    if (uses.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
-        return 'gitea';
-    return host === 'other' ? 'enterprise' : 'github.com';
+	// GitHub does not accept a URL in `uses`.
+	if (uses.includes('://') || (host !== 'github.com' && giteaDirectory(root)))
+		return 'gitea';
+	return host === 'other' ? 'enterprise' : 'github.com';
 };
 const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirectory(root) : undefined) ?? GITHUB_DIRECTORY;
 
@@ -689,91 +689,91 @@ const workflowDirectory = ({ root, server }) => (server === 'gitea' ? giteaDirec
 
 
 const CI_CHOICES = {
-    github: "an environment's required reviewers approve each deploy",
-    'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
-    none: 'no workflows; you deploy with the CLI',
+	github: "an environment's required reviewers approve each deploy",
+	'github-review': 'a pull request review approves it (needs no GitHub Enterprise)',
+	none: 'no workflows; you deploy with the CLI',
 };
 const ON_GITHUB = {
-    heading: 'init can write workflows to plan, deploy, check health and back up:',
-    choices: CI_CHOICES,
-    suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default,
+	heading: 'init can write workflows to plan, deploy, check health and back up:',
+	choices: CI_CHOICES,
+	suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default,
 };
 const ON_GITEA = {
-    heading: 'Gitea and Forgejo have no environments, so choose again:',
-    choices: {
-        ...CI_CHOICES,
-        github: 'a merge deploys without approval',
-        'github-review': 'a pull request review approves each deploy',
-    },
-    suggested: 'github-review',
+	heading: 'Gitea and Forgejo have no environments, so choose again:',
+	choices: {
+		...CI_CHOICES,
+		github: 'a merge deploys without approval',
+		'github-review': 'a pull request review approves each deploy',
+	},
+	suggested: 'github-review',
 };
 const askCi = async (given, dialog, { heading, choices, suggested }) => {
-    if (given === undefined && dialog.prompt) {
-        const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
-        dialog.print([heading, ...lines].join('\n'));
-    }
-    const check = (answer) => {
-        if (!Object.hasOwn(choices, answer))
-            throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
-    };
-    return (await (0,init_dialog/* askQuestion */.e$)(dialog, { text: 'Workflows', given, suggested, check }));
+	if (given === undefined && dialog.prompt) {
+		const lines = Object.entries(choices).map(([name, meaning]) => `  ${name.padEnd(15)}${meaning}`);
+		dialog.print([heading, ...lines].join('\n'));
+	}
+	const check = (answer) => {
+		if (!Object.hasOwn(choices, answer))
+			throw new src_failure/* Failure */.HR({ what: 'ci must be github, github-review or none' });
+	};
+	return (await (0,init_dialog/* askQuestion */.e$)(dialog, { text: 'Workflows', given, suggested, check }));
 };
 const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dialog) => {
-    const givenCi = flags.get('ci')?.at(-1);
-    let ci = await askCi(givenCi, dialog, ON_GITHUB);
-    const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
-        text,
-        given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
-        suggested: command_line_arguments/* INIT_FLAGS */.jQ[flag].default,
-        check: (answer) => {
-            if (!pattern.test(answer))
-                throw new src_failure/* Failure */.HR({ what: `${flag} must be ${form}` });
-        },
-    });
-    const uses = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
-    const server = detectServer(root, uses, remotes);
-    if (server === 'enterprise' && ci !== 'none')
-        dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
-            'these workflows would deploy without approval: give the full URL of this action instead (--uses).');
-    if (server === 'gitea' && ci === 'github')
-        ci = await askCi(givenCi, dialog, ON_GITEA);
-    const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
-    const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
-    if (server === 'gitea' && ci !== 'none')
-        checkSecretPrefix(secretPrefix(environment), others);
-    return { ci, server, uses, runsOn, environment };
+	const givenCi = flags.get('ci')?.at(-1);
+	let ci = await askCi(givenCi, dialog, ON_GITHUB);
+	const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
+		text,
+		given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
+		suggested: command_line_arguments/* INIT_FLAGS */.jQ[flag].default,
+		check: (answer) => {
+			if (!pattern.test(answer))
+				throw new src_failure/* Failure */.HR({ what: `${flag} must be ${form}` });
+		},
+	});
+	const uses = await askFor('uses', 'Repository and version of this action', /^(?:[\w.:-]+\/[\w./:-]+@[\w./-]+|\.\/[\w./-]*)$/, 'OWNER/REPO@REF');
+	const server = detectServer(root, uses, remotes);
+	if (server === 'enterprise' && ci !== 'none')
+		dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
+			'these workflows would deploy without approval: give the full URL of this action instead (--uses).');
+	if (server === 'gitea' && ci === 'github')
+		ci = await askCi(givenCi, dialog, ON_GITEA);
+	const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
+	const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
+	if (server === 'gitea' && ci !== 'none')
+		checkSecretPrefix(secretPrefix(environment), others);
+	return { ci, server, uses, runsOn, environment };
 };
 const checkSecretPrefix = (prefix, others) => {
-    const next = 'choose another prefix for their names (--environment)';
-    if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
-        throw new src_failure/* Failure */.HR({ what: `the names of secrets must not start with ${prefix}`, next });
-    const other = others.find(({ name }) => secretPrefix(`etcd-${name}`) === prefix);
-    if (other)
-        throw new src_failure/* Failure */.HR({ what: `this cluster would share its secrets with the cluster ${other.name}`, next });
+	const next = 'choose another prefix for their names (--environment)';
+	if (/^(?:\d|GITEA_|GITHUB_|FORGEJO_)/.test(prefix))
+		throw new src_failure/* Failure */.HR({ what: `the names of secrets must not start with ${prefix}`, next });
+	const other = others.find(({ name }) => secretPrefix(`etcd-${name}`) === prefix);
+	if (other)
+		throw new src_failure/* Failure */.HR({ what: `this cluster would share its secrets with the cluster ${other.name}`, next });
 };
 const FLEET_WAVES = 5;
 const askWave = async ({ flags }, others, dialog) => {
-    const given = flags.get('wave')?.at(-1);
-    if (given === undefined && others.length === 0)
-        return undefined;
-    const waves = [...new Set(others.map(({ wave }) => wave))].sort((a, b) => a - b);
-    if (given === undefined && dialog.prompt) {
-        dialog.print('deploy --all starts with the lowest wave, and changes the clusters of a wave');
-        dialog.print('at the same time. You can reorder the waves in the cluster file later.');
-        for (const wave of waves)
-            dialog.print(`  wave ${wave}: ${others.flatMap((one) => (one.wave === wave ? one.name : [])).join(', ')}`);
-    }
-    const next = (waves.at(-1) ?? 0) + (waves.length < FLEET_WAVES ? 1 : 0);
-    const answer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-        text: 'Wave of this cluster',
-        given,
-        suggested: String(Math.min(next, clusters_file/* MAX_WAVE */.be)),
-        check: (text) => {
-            if (!/^[1-9]\d*$/.test(text) || Number(text) > clusters_file/* MAX_WAVE */.be)
-                throw new src_failure/* Failure */.HR({ what: `wave must be a whole number from 1 to ${clusters_file/* MAX_WAVE */.be}` });
-        },
-    });
-    return Number(answer);
+	const given = flags.get('wave')?.at(-1);
+	if (given === undefined && others.length === 0)
+		return undefined;
+	const waves = [...new Set(others.map(({ wave }) => wave))].sort((a, b) => a - b);
+	if (given === undefined && dialog.prompt) {
+		dialog.print('deploy --all starts with the lowest wave, and changes the clusters of a wave');
+		dialog.print('at the same time. You can reorder the waves in the cluster file later.');
+		for (const wave of waves)
+			dialog.print(`  wave ${wave}: ${others.flatMap((one) => (one.wave === wave ? one.name : [])).join(', ')}`);
+	}
+	const next = (waves.at(-1) ?? 0) + (waves.length < FLEET_WAVES ? 1 : 0);
+	const answer = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'Wave of this cluster',
+		given,
+		suggested: String(Math.min(next, clusters_file/* MAX_WAVE */.be)),
+		check: (text) => {
+			if (!/^[1-9]\d*$/.test(text) || Number(text) > clusters_file/* MAX_WAVE */.be)
+				throw new src_failure/* Failure */.HR({ what: `wave must be a whole number from 1 to ${clusters_file/* MAX_WAVE */.be}` });
+		},
+	});
+	return Number(answer);
 };
 
 ;// CONCATENATED MODULE: ./src/init/request.ts
@@ -802,279 +802,279 @@ const askWave = async ({ flags }, others, dialog) => {
 
 
 const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
-    secrets: table/* BY_VARIABLE */.Jm,
+	secrets: table/* BY_VARIABLE */.Jm,
 });
 const parseForSurvey = (texts, env) => parseInputs({
-    ...texts,
-    operation: 'health',
-    'ssh-host-key-checking': 'accept-new',
-    'client-certificates': '',
-    'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
+	...texts,
+	operation: 'health',
+	'ssh-host-key-checking': 'accept-new',
+	'client-certificates': '',
+	'ca-key': texts['ca-cert'] ? (texts['ca-key'] ?? '') : '',
 }, env);
 const readInitRequest = async (commandLine, around) => {
-    const { dialog, env, cwd } = around;
-    const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around);
-    if (dialog.prompt === undefined)
-        requireFlags(flagged, env);
-    const place = await askCluster(commandLine, { name, config }, around);
-    const { inherited } = place;
-    const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around);
-    const routeWith = (more) => around.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagged, hosts, ...more }));
-    const usual = (await routeWith({}))?.stops.at(-1);
-    const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-        text: 'SSH user (root, or one with sudo)',
-        given: flagged['ssh-user'],
-        suggested: inherited['ssh-user'] ?? usual?.target.user ?? (0,table/* defaultOf */.HA)('ssh-user'),
-        check: (answer) => {
-            const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
-            if (!parsed.ok)
-                throw faultsFailure('ssh-user', parsed.faults);
-        },
-    });
-    const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles);
-    const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : (0,inputs_source/* readTextFile */.Gu)(keyFile);
-    const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog));
-    // A runner has no ~/.ssh/config, so the file must have the way.
-    const { texts: way = {} } = (await routeWith({ 'ssh-user': user })) ?? {};
-    if (Object.keys(way).length > 0)
-        dialog.print(`${Object.keys(way).join(' and ')}: as in ~/.ssh/config.`);
-    const given = {
-        ...flagged,
-        hosts,
-        ...way,
-        'ssh-user': user,
-        'ssh-private-key': key,
-        'ssh-passphrase': passphrase,
-    };
-    (0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(around.keepSecret);
-    const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members;
-    const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
-        ? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
-        : []);
-    const others = existingClusters(place.configPath);
-    const wave = await askWave(commandLine, others, dialog);
-    const remotes = await readRemotes(place.root, dialog.print);
-    const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog);
-    return {
-        given,
-        inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
-        ...place,
-        home: (0,tilde/* expandTilde */.X)('~', env),
-        branches: remotes.branches,
-        wave,
-        ...jobs,
-        ...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
-    };
+	const { dialog, env, cwd } = around;
+	const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around);
+	if (dialog.prompt === undefined)
+		requireFlags(flagged, env);
+	const place = await askCluster(commandLine, { name, config }, around);
+	const { inherited } = place;
+	const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around);
+	const routeWith = (more) => around.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagged, hosts, ...more }));
+	const usual = (await routeWith({}))?.stops.at(-1);
+	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'SSH user (root, or one with sudo)',
+		given: flagged['ssh-user'],
+		suggested: inherited['ssh-user'] ?? usual?.target.user ?? (0,table/* defaultOf */.HA)('ssh-user'),
+		check: (answer) => {
+			const parsed = (0,parse_host/* parseLoginName */.O5)(answer);
+			if (!parsed.ok)
+				throw faultsFailure('ssh-user', parsed.faults);
+		},
+	});
+	const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles);
+	const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : (0,inputs_source/* readTextFile */.Gu)(keyFile);
+	const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog));
+	// A runner has no ~/.ssh/config, so the file must have the way.
+	const { texts: way = {} } = (await routeWith({ 'ssh-user': user })) ?? {};
+	if (Object.keys(way).length > 0)
+		dialog.print(`${Object.keys(way).join(' and ')}: as in ~/.ssh/config.`);
+	const given = {
+		...flagged,
+		hosts,
+		...way,
+		'ssh-user': user,
+		'ssh-private-key': key,
+		'ssh-passphrase': passphrase,
+	};
+	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(around.keepSecret);
+	const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members;
+	const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
+		? [[name, (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(value.slice(1), env))]]
+		: []);
+	const others = existingClusters(place.configPath);
+	const wave = await askWave(commandLine, others, dialog);
+	const remotes = await readRemotes(place.root, dialog.print);
+	const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog);
+	return {
+		given,
+		inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
+		...place,
+		home: (0,tilde/* expandTilde */.X)('~', env),
+		branches: remotes.branches,
+		wave,
+		...jobs,
+		...(await askPaths(commandLine, { ...place, ...jobs, address: first?.address ?? '' }, around)),
+	};
 };
 const askHosts = async (given, inputs, around) => {
-    const convert = (answer) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around));
-    const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
-        text: 'Addresses of the hosts, with commas, or @INVENTORY',
-        kind: 'list',
-        given,
-        suggested: '',
-        check: (typed) => checkHostsAnswer(convert(typed).text),
-    });
-    const { text, warnings } = convert(answer);
-    for (const warning of warnings)
-        around.dialog.print(`Warning: ${warning}`);
-    return text;
+	const convert = (answer) => hostsOfAnswer(answer, inputs, (path) => absolutePath(path, around));
+	const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+		text: 'Addresses of the hosts, with commas, or @INVENTORY',
+		kind: 'list',
+		given,
+		suggested: '',
+		check: (typed) => checkHostsAnswer(convert(typed).text),
+	});
+	const { text, warnings } = convert(answer);
+	for (const warning of warnings)
+		around.dialog.print(`Warning: ${warning}`);
+	return text;
 };
 const forLogin = (given, inherited) => ({
-    ...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
-    ...given,
-    'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
+	...Object.fromEntries(Object.entries(inherited).filter(([name]) => /^(?:ssh-|etcd-user$|client-cert$)/.test(name))),
+	...given,
+	'ssh-known-hosts': [inherited['ssh-known-hosts'], given['ssh-known-hosts']].filter(Boolean).join('\n'),
 });
 const askCluster = async ({ flags }, given, around) => {
-    const cwd = (0,git/* realPath */.Ye)(around.cwd);
-    const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
-    const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : usualConfigPath(cwd, root);
-    if ((0,external_node_path_.relative)(root, configPath).startsWith('..'))
-        throw new src_failure/* Failure */.HR({
-            what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
-            next: 'choose a file inside it (--config)',
-        });
-    const others = clusterNamesIn(configPath);
-    const ofEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
-    const cluster = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
-        text: 'Name of the cluster, such as production',
-        given: given.name,
-        suggested: (0,init_files/* firstUnused */.Nr)(ofEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
-        check: (name) => checkNewName(name, others),
-    });
-    const inherited = inheritedInputs(configPath, cluster, around.env);
-    return { cluster, inherited, cwd, root, configPath };
+	const cwd = (0,git/* realPath */.Ye)(around.cwd);
+	const root = (0,git/* repositoryRoot */.Hn)(cwd) ?? cwd;
+	const configPath = given.config ? (0,external_node_path_.resolve)(cwd, given.config) : usualConfigPath(cwd, root);
+	if ((0,external_node_path_.relative)(root, configPath).startsWith('..'))
+		throw new src_failure/* Failure */.HR({
+			what: `${configPath} is outside the repository ${root}, so no workflow could read it`,
+			next: 'choose a file inside it (--config)',
+		});
+	const others = clusterNamesIn(configPath);
+	const ofEnvironment = /^etcd-(\w[\w.-]*)$/.exec(flags.get('environment')?.at(-1) ?? '')?.[1];
+	const cluster = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+		text: 'Name of the cluster, such as production',
+		given: given.name,
+		suggested: (0,init_files/* firstUnused */.Nr)(ofEnvironment ?? 'main', (name) => others.some((one) => one.toLowerCase() === name.toLowerCase())),
+		check: (name) => checkNewName(name, others),
+	});
+	const inherited = inheritedInputs(configPath, cluster, around.env);
+	return { cluster, inherited, cwd, root, configPath };
 };
 const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
-    const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
-    const source = (0,inputs_source/* collectInputTexts */.DD)({
-        env,
-        commandLine: { flags, faults: commandLine.faults },
-        plugin: false,
-        readFile: inputs_source/* readTextFile */.Gu,
-        fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
-    });
-    (0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
-    const isChanged = (name) => (source.read(name) || (table/* DEFAULT_PLACES */.zu[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
-    const unusable = [
-        ['--json', commandLine.json, 'it makes no report'],
-        ['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
-        ['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
-        ['--exit-code', commandLine.exitCode, 'use plan for that'],
-        ['operation', isChanged('operation'), 'it writes a workflow for each'],
-        [
-            'ssh-host-key-checking',
-            isChanged('ssh-host-key-checking'),
-            'every host key must be known or confirmed',
-        ],
-    ];
-    const problems = [
-        ...source.problems,
-        ...unusable.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
-    ];
-    if (problems.length > 0)
-        throw (0,table/* inputFailure */.vQ)(problems);
-    for (const warning of source.warnings)
-        dialog.print(`Warning: ${warning}`);
-    const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isChanged(name));
-    const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* HIDDEN_INPUTS */.pv.has(name) && !['operation', 'cluster', 'config'].includes(name);
-    for (const name of names.filter(isForOneRun))
-        dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
-    return Object.fromEntries(names.map((name) => [name, source.read(name)]));
+	const flags = new Map([...commandLine.flags].filter(([name]) => !Object.hasOwn(command_line_arguments/* INIT_FLAGS */.jQ, name)));
+	const source = (0,inputs_source/* collectInputTexts */.DD)({
+		env,
+		commandLine: { flags, faults: commandLine.faults },
+		plugin: false,
+		readFile: inputs_source/* readTextFile */.Gu,
+		fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
+	});
+	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
+	const isChanged = (name) => (source.read(name) || (table/* DEFAULT_PLACES */.zu[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
+	const unusable = [
+		['--json', commandLine.json, 'it makes no report'],
+		['--results-dir', commandLine.resultsDir !== '', 'it makes no report'],
+		['--yes', commandLine.yes, 'without a terminal it asks nothing, and host keys are never accepted unseen'],
+		['--exit-code', commandLine.exitCode, 'use plan for that'],
+		['operation', isChanged('operation'), 'it writes a workflow for each'],
+		[
+			'ssh-host-key-checking',
+			isChanged('ssh-host-key-checking'),
+			'every host key must be known or confirmed',
+		],
+	];
+	const problems = [
+		...source.problems,
+		...unusable.flatMap(([input, isSet, why]) => isSet ? [{ input, value: '', rule: `does not apply to init: ${why}`, example: '' }] : []),
+	];
+	if (problems.length > 0)
+		throw (0,table/* inputFailure */.vQ)(problems);
+	for (const warning of source.warnings)
+		dialog.print(`Warning: ${warning}`);
+	const names = table/* INPUT_NAMES */.Qh.filter((name) => flags.has(name) || name in source.variables || isChanged(name));
+	const isForOneRun = (name) => !(0,clusters_file/* isFileKey */.eF)(name) && !table/* HIDDEN_INPUTS */.pv.has(name) && !['operation', 'cluster', 'config'].includes(name);
+	for (const name of names.filter(isForOneRun))
+		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
+	return Object.fromEntries(names.map((name) => [name, source.read(name)]));
 };
 const requireFlags = (given, env) => {
-    if (given.hosts)
-        return;
-    const missing = [
-        '--hosts ADDRESS,ADDRESS,ADDRESS',
-        ...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
-            ? []
-            : ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
-    ];
-    throw new src_failure/* Failure */.HR({
-        what: 'init cannot ask questions without a terminal',
-        next: 'add these flags',
-        each: missing,
-    });
+	if (given.hosts)
+		return;
+	const missing = [
+		'--hosts ADDRESS,ADDRESS,ADDRESS',
+		...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
+			? []
+			: ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
+	];
+	throw new src_failure/* Failure */.HR({
+		what: 'init cannot ask questions without a terminal',
+		next: 'add these flags',
+		each: missing,
+	});
 };
 const faultsFailure = (input, faults) => new src_failure/* Failure */.HR({
-    what: faults
-        .map((fault) => (0,table/* renderProblem */.yM)({
-        ...fault,
-        input,
-        value: fault.secret || (0,looks_secret/* looksSecret */.n0)(fault.value) ? table/* SECRET */.bB : fault.value,
-    }))
-        .join('\n  '),
+	what: faults
+		.map((fault) => (0,table/* renderProblem */.yM)({
+		...fault,
+		input,
+		value: fault.secret || (0,looks_secret/* looksSecret */.n0)(fault.value) ? table/* SECRET */.bB : fault.value,
+	}))
+		.join('\n  '),
 });
 const checkHostsAnswer = (text) => {
-    const { values, faults } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
-    if (faults.length > 0)
-        throw faultsFailure('hosts', faults);
-    if (values.length === 0)
-        throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
-    // The file that init writes would no longer show them.
-    const empty = (0,empty_items/* describeEmptyItems */.nQ)('hosts', text);
-    if (empty !== undefined)
-        throw new src_failure/* Failure */.HR({ what: `hosts is incomplete: ${empty}`, next: empty_items/* EMPTY_ITEM_ADVICE */.B2 });
-    const twice = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
-    if (twice)
-        throw new src_failure/* Failure */.HR({ what: `${twice.address} is listed more than once` });
-    if (values.some(({ leaves }) => leaves))
-        throw new src_failure/* Failure */.HR({
-            what: 'init describes a cluster as it is',
-            next: 'omit leave here, and add it to the file afterwards',
-        });
+	const { values, faults } = (0,list/* parseList */.E1)(text, parse_host/* parseHostLine */.O2);
+	if (faults.length > 0)
+		throw faultsFailure('hosts', faults);
+	if (values.length === 0)
+		throw new src_failure/* Failure */.HR({ what: 'hosts is empty (example: 192.168.1.1, 192.168.1.2, 192.168.1.3)' });
+	// The file that init writes would no longer show them.
+	const empty = (0,empty_items/* describeEmptyItems */.nQ)('hosts', text);
+	if (empty !== undefined)
+		throw new src_failure/* Failure */.HR({ what: `hosts is incomplete: ${empty}`, next: empty_items/* EMPTY_ITEM_ADVICE */.B2 });
+	const twice = values.find(({ address }, index) => values.findIndex((one) => one.address === address) < index);
+	if (twice)
+		throw new src_failure/* Failure */.HR({ what: `${twice.address} is listed more than once` });
+	if (values.some(({ leaves }) => leaves))
+		throw new src_failure/* Failure */.HR({
+			what: 'init describes a cluster as it is',
+			next: 'omit leave here, and add it to the file afterwards',
+		});
 };
 const absolutePath = (path, { env, cwd }) => (0,external_node_path_.resolve)(cwd, (0,tilde/* expandTilde */.X)(/^(['"])(.+)\1$/.exec(path)?.[2] ?? path.replaceAll('\\ ', ' '), env));
 const AGENT = 'agent';
 const NO_KEY = 'none';
 const askKeyFile = async (around, named = []) => {
-    const hasAgent = Boolean(around.env['SSH_AUTH_SOCK']);
-    const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
-    const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, around)));
-    const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
-        text: 'File of the private key that you log in with, or none',
-        suggested: hasAgent ? AGENT : (usual ?? ''),
-        check: (path) => {
-            if (isPath(path))
-                checkKeyFile(absolutePath(path, around));
-        },
-    });
-    return isPath(answer) ? absolutePath(answer, around) : undefined;
+	const hasAgent = Boolean(around.env['SSH_AUTH_SOCK']);
+	const isPath = (answer) => answer !== NO_KEY && !(hasAgent && answer === AGENT);
+	const usual = [...named, ...['ed25519', 'ecdsa', 'rsa'].map((type) => `~/.ssh/id_${type}`)].find((path) => (0,external_node_fs_.existsSync)(absolutePath(path, around)));
+	const answer = await (0,init_dialog/* askQuestion */.e$)(around.dialog, {
+		text: 'File of the private key that you log in with, or none',
+		suggested: hasAgent ? AGENT : (usual ?? ''),
+		check: (path) => {
+			if (isPath(path))
+				checkKeyFile(absolutePath(path, around));
+		},
+	});
+	return isPath(answer) ? absolutePath(answer, around) : undefined;
 };
 const checkKeyFile = (path) => {
-    let text;
-    try {
-        text = (0,inputs_source/* readTextFile */.Gu)(path);
-    }
-    catch (error) {
-        const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
-        // The path is not repeated, because somebody may have pasted the key itself.
-        throw new src_failure/* Failure */.HR({
-            what: 'cannot read that file',
-            why: { ENOENT: 'it does not exist', EISDIR: 'it is a directory' }[code] ?? code,
-        });
-    }
-    const key = (0,private_key/* checkPrivateKey */.f)(text);
-    if (!key.ok && key.kind !== 'needs-passphrase')
-        throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
+	let text;
+	try {
+		text = (0,inputs_source/* readTextFile */.Gu)(path);
+	}
+	catch (error) {
+		const { code = (0,src_failure/* errorSentence */.O8)(error) } = error;
+		// The path is not repeated, because somebody may have pasted the key itself.
+		throw new src_failure/* Failure */.HR({
+			what: 'cannot read that file',
+			why: { ENOENT: 'it does not exist', EISDIR: 'it is a directory' }[code] ?? code,
+		});
+	}
+	const key = (0,private_key/* checkPrivateKey */.f)(text);
+	if (!key.ok && key.kind !== 'needs-passphrase')
+		throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
 };
 const askPassphrase = async (key, dialog) => {
-    const plain = (0,private_key/* checkPrivateKey */.f)(key);
-    if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt)
-        return '';
-    return (0,init_dialog/* askQuestion */.e$)(dialog, {
-        text: 'Passphrase of that key',
-        kind: 'secret',
-        suggested: '',
-        check: (passphrase) => {
-            if (!(0,private_key/* checkPrivateKey */.f)(key, passphrase).ok)
-                throw new src_failure/* Failure */.HR({ what: 'wrong passphrase' });
-        },
-    });
+	const plain = (0,private_key/* checkPrivateKey */.f)(key);
+	if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt)
+		return '';
+	return (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'Passphrase of that key',
+		kind: 'secret',
+		suggested: '',
+		check: (passphrase) => {
+			if (!(0,private_key/* checkPrivateKey */.f)(key, passphrase).ok)
+				throw new src_failure/* Failure */.HR({ what: 'wrong passphrase' });
+		},
+	});
 };
 const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, around) => {
-    const { dialog, cwd, env } = around;
-    const directory = workflowDirectory({ root, server });
-    const usual = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
-    // The server runs only YAML files in that directory, so a bare name means a file there.
-    const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(usual), `${path}.yml`) : absolutePath(path, around);
-    const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(init_files/* isTaken */.Ck);
-    const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), usual);
-    const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-        text: `${(0,external_node_path_.basename)(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
-        given: flags.get('workflow')?.at(-1) ?? (inTheWay(usual) ? undefined : suggested),
-        suggested,
-        check: (path) => {
-            const taken = inTheWay(path);
-            if (taken)
-                throw new src_failure/* Failure */.HR({
-                    what: `${taken} exists, and init does not overwrite files`,
-                    next: 'choose another name (--workflow)',
-                });
-        },
-    });
-    const workflowPath = workflowAt(workflow);
-    if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(usual)))
-        dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
-    const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around);
-    const keys = await (0,init_dialog/* askQuestion */.e$)(dialog, {
-        text: 'Directory for keys, outside the repository',
-        given: flags.get('keys-dir')?.at(-1),
-        suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
-        check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
-    });
-    return { workflowPath, keysDir: absolutePath(keys, around) };
+	const { dialog, cwd, env } = around;
+	const directory = workflowDirectory({ root, server });
+	const usual = (0,external_node_path_.join)(root, directory, `etcd-${cluster}.yml`);
+	// The server runs only YAML files in that directory, so a bare name means a file there.
+	const workflowAt = (path) => /^[\w-]+$/.test(path) ? (0,external_node_path_.join)((0,external_node_path_.dirname)(usual), `${path}.yml`) : absolutePath(path, around);
+	const inTheWay = (path) => ci === 'none' ? undefined : Object.values(workflowPaths(workflowAt(path))).find(init_files/* isTaken */.Ck);
+	const suggested = (0,external_node_path_.relative)((0,git/* realPath */.Ye)(cwd), usual);
+	const workflow = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: `${(0,external_node_path_.basename)(inTheWay(usual) ?? usual)} exists. Another name for the workflow that deploys`,
+		given: flags.get('workflow')?.at(-1) ?? (inTheWay(usual) ? undefined : suggested),
+		suggested,
+		check: (path) => {
+			const taken = inTheWay(path);
+			if (taken)
+				throw new src_failure/* Failure */.HR({
+					what: `${taken} exists, and init does not overwrite files`,
+					next: 'choose another name (--workflow)',
+				});
+		},
+	});
+	const workflowPath = workflowAt(workflow);
+	if (ci !== 'none' && (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)) !== (0,git/* realPath */.Ye)((0,external_node_path_.dirname)(usual)))
+		dialog.print(`Warning: the server looks for this repository's workflows only in ${directory}`);
+	const configDir = absolutePath(env['XDG_CONFIG_HOME'] || '~/.config', around);
+	const keys = await (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: 'Directory for keys, outside the repository',
+		given: flags.get('keys-dir')?.at(-1),
+		suggested: (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(configDir, 'etcd-deploy', address)),
+		check: (path) => checkKeysDir(absolutePath(path, around), workflowPath),
+	});
+	return { workflowPath, keysDir: absolutePath(keys, around) };
 };
 const checkKeysDir = (folder, workflowPath) => {
-    const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
-    const root = (0,git/* repositoryRoot */.Hn)(folder) ?? project;
-    if (root === undefined || !(0,places/* isWithin */.UO)((0,git/* realPath */.Ye)(folder), root))
-        return;
-    throw new src_failure/* Failure */.HR({
-        what: `${folder} is inside the repository ${root}, where keys could be committed`,
-        next: 'choose a directory outside it (--keys-dir)',
-    });
+	const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
+	const root = (0,git/* repositoryRoot */.Hn)(folder) ?? project;
+	if (root === undefined || !(0,places/* isWithin */.UO)((0,git/* realPath */.Ye)(folder), root))
+		return;
+	throw new src_failure/* Failure */.HR({
+		what: `${folder} is inside the repository ${root}, where keys could be committed`,
+		next: 'choose a directory outside it (--keys-dir)',
+	});
 };
 
 // EXTERNAL MODULE: ./src/advised-command.ts
@@ -1085,15 +1085,15 @@ var external_node_crypto_ = __webpack_require__(77598);
 
 
 const createSshKey = (type, comment) => {
-    const pair = type === 'ecdsa' ? (0,external_node_crypto_.generateKeyPairSync)('ec', { namedCurve: 'P-256' }) : (0,external_node_crypto_.generateKeyPairSync)('ed25519');
-    const privateKey = (0,private_key/* fromPkcs8 */.i)(pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), '') ?? '';
-    const check = (0,private_key/* checkPrivateKey */.f)(privateKey);
-    if (!check.ok)
-        throw new Error(`unreachable: a new key is unusable: ${check.problem}`);
-    return {
-        privateKey: `${privateKey.trimEnd()}\n`,
-        publicKey: `${check.key.type} ${check.key.key.getPublicSSH().toString('base64')} ${comment}\n`,
-    };
+	const pair = type === 'ecdsa' ? (0,external_node_crypto_.generateKeyPairSync)('ec', { namedCurve: 'P-256' }) : (0,external_node_crypto_.generateKeyPairSync)('ed25519');
+	const privateKey = (0,private_key/* fromPkcs8 */.i)(pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(), '') ?? '';
+	const check = (0,private_key/* checkPrivateKey */.f)(privateKey);
+	if (!check.ok)
+		throw new Error(`unreachable: a new key is unusable: ${check.problem}`);
+	return {
+		privateKey: `${privateKey.trimEnd()}\n`,
+		publicKey: `${check.key.type} ${check.key.key.getPublicSSH().toString('base64')} ${comment}\n`,
+	};
 };
 
 ;// CONCATENATED MODULE: ./src/init/results.ts
@@ -1105,66 +1105,66 @@ const createSshKey = (type, comment) => {
 
 
 const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
-    const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
-    return Object.entries({
-        [key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
-        [key_notes/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
-        [key_notes/* KEY_FILE_NAMES */._Q['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
-        [key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
-        [`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
-    }).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
+	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
+	return Object.entries({
+		[key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']]: inputs['ssh-known-hosts'],
+		[key_notes/* KEY_FILE_NAMES */._Q['ca-cert']]: inputs['ca-cert'],
+		[key_notes/* KEY_FILE_NAMES */._Q['ca-key']]: given['ca-key'] ? undefined : inputs['ca-key'],
+		[key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']]: sshKey?.privateKey,
+		[`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`]: sshKey?.publicKey,
+	}).flatMap(([name, text]) => text ? [{ path: (0,external_node_path_.join)(keysDir, name), text: `${text.trimEnd()}\n`, isPrivate: true }] : []);
 };
 const KEYS_EXPOSED = 'Anyone who can push a branch can read the SSH key and the CA key.';
 const shellPath = (path, home) => path.startsWith(`${home}/`) ? (0,advised_command/* shell */.vf) `~/${path.slice(home.length + 1)}` : (0,advised_command/* shell */.vf) `${path}`;
 const pathsToCommit = (request, publicFiles) => {
-    const { cwd, configPath, workflowPath, ci } = request;
-    const { dir, name, ext } = (0,external_node_path_.parse)(workflowPath);
-    return [
-        (0,external_node_path_.relative)(cwd, configPath),
-        ...new Set(publicFiles.map(({ path }) => `${(0,external_node_path_.relative)(cwd, (0,external_node_path_.dirname)(path)) || '.'}/`)),
-        ...(ci === 'none' ? [] : [(0,external_node_path_.relative)(cwd, (0,external_node_path_.join)(dir, `${name}*${ext}`))]),
-    ];
+	const { cwd, configPath, workflowPath, ci } = request;
+	const { dir, name, ext } = (0,external_node_path_.parse)(workflowPath);
+	return [
+		(0,external_node_path_.relative)(cwd, configPath),
+		...new Set(publicFiles.map(({ path }) => `${(0,external_node_path_.relative)(cwd, (0,external_node_path_.dirname)(path)) || '.'}/`)),
+		...(ci === 'none' ? [] : [(0,external_node_path_.relative)(cwd, (0,external_node_path_.join)(dir, `${name}*${ext}`))]),
+	];
 };
 const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
-    ...(isNewCluster
-        ? [
-            'The CLI reads the new keys from here. Copy them to your password manager:',
-            `  ${shellPath(keysDir, home)}`,
-        ]
-        : []),
-    ...(setup ? ['To set up the workflows, follow the steps in:', `  ${shellPath(setup.path, home)}`] : []),
-    ...(setup && server === 'gitea'
-        ? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
-        : []),
+	...(isNewCluster
+		? [
+			'The CLI reads the new keys from here. Copy them to your password manager:',
+			`  ${shellPath(keysDir, home)}`,
+		]
+		: []),
+	...(setup ? ['To set up the workflows, follow the steps in:', `  ${shellPath(setup.path, home)}`] : []),
+	...(setup && server === 'gitea'
+		? [`Warning: Gitea and Forgejo have no environments. ${KEYS_EXPOSED}`]
+		: []),
 ];
 const terminalSteps = (request, findings, clusters) => {
-    const { cluster, configPath, cwd } = request;
-    const isFound = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
-    const commands = clusters_file/* RUN_BESIDE_SECRETS */.$C.filter((name) => request.given[name]);
-    const words = [
-        ...(clusters > 1 ? [cluster] : []),
-        ...(isFound ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
-        ...commands.map((name) => `--${name}=${request.given[name]}`),
-    ];
-    const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...words]}`}`;
-    const notStored = [
-        ...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
-            ? [
-                `The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
-            ]
-            : []),
-        ...(hasMirrorLogin(request.given)
-            ? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
-            : []),
-    ];
-    if (!findings.isNewCluster)
-        return ['To check the cluster:', command('status'), ...notStored].join('\n');
-    return [
-        'To create the cluster from this terminal and check it:',
-        command('deploy'),
-        command('status'),
-        ...notStored,
-    ].join('\n');
+	const { cluster, configPath, cwd } = request;
+	const isFound = configPath.endsWith(clusters_file/* CLUSTERS_FILE */.ZW) && !(0,external_node_path_.relative)((0,external_node_path_.dirname)(configPath), cwd).startsWith('..');
+	const commands = clusters_file/* RUN_BESIDE_SECRETS */.$C.filter((name) => request.given[name]);
+	const words = [
+		...(clusters > 1 ? [cluster] : []),
+		...(isFound ? [] : [`--config=${(0,external_node_path_.relative)(cwd, configPath)}`]),
+		...commands.map((name) => `--${name}=${request.given[name]}`),
+	];
+	const command = (operation) => `  ${(0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...words]}`}`;
+	const notStored = [
+		...(request.given['sudo-password'] && !request.inputFiles['sudo-password']
+			? [
+				`The sudo password was not stored. Set ${(0,table/* variableOf */.Qn)('sudo-password')}, or add --sudo-password @FILE.`,
+			]
+			: []),
+		...(hasMirrorLogin(request.given)
+			? [`The mirror's login was not stored. Set ${(0,table/* variableOf */.Qn)('download-base-url')} to the full URL.`]
+			: []),
+	];
+	if (!findings.isNewCluster)
+		return ['To check the cluster:', command('status'), ...notStored].join('\n');
+	return [
+		'To create the cluster from this terminal and check it:',
+		command('deploy'),
+		command('status'),
+		...notStored,
+	].join('\n');
 };
 
 // EXTERNAL MODULE: ./src/ssh/known-hosts.ts
@@ -1179,165 +1179,165 @@ var known_hosts = __webpack_require__(62979);
 
 
 const setupFile = (request, findings, files) => {
-    const { cluster, keysDir, root, home, server } = request;
-    const steps = [
-        ...(findings.isNewCluster
-            ? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, findings) }]
-            : []),
-        ...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, findings, files.keys)),
-        ...lastSteps(request, files),
-    ];
-    const lines = steps.flatMap(({ text, commands = [] }, index) => [
-        '',
-        `${index + 1}. ${text.join('\n   ')}`,
-        ...commands.map((command) => `     ${command}`),
-    ]);
-    const name = (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(keysDir, `setup-${cluster}`), (path) => (0,init_files/* isTaken */.Ck)(`${path}.txt`));
-    const heading = [
-        `Set up the workflows of the cluster ${cluster}.`,
-        `Run the commands in ${shellPath(root, home)}`,
-    ];
-    return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
+	const { cluster, keysDir, root, home, server } = request;
+	const steps = [
+		...(findings.isNewCluster
+			? [{ text: ['Authorize the new SSH key on the hosts:'], commands: authorizeKey(request, findings) }]
+			: []),
+		...(server === 'gitea' ? giteaSteps : gitHubSteps)(request, secretFiles(request, findings, files.keys)),
+		...lastSteps(request, files),
+	];
+	const lines = steps.flatMap(({ text, commands = [] }, index) => [
+		'',
+		`${index + 1}. ${text.join('\n   ')}`,
+		...commands.map((command) => `     ${command}`),
+	]);
+	const name = (0,init_files/* firstUnused */.Nr)((0,external_node_path_.join)(keysDir, `setup-${cluster}`), (path) => (0,init_files/* isTaken */.Ck)(`${path}.txt`));
+	const heading = [
+		`Set up the workflows of the cluster ${cluster}.`,
+		`Run the commands in ${shellPath(root, home)}`,
+	];
+	return { path: `${name}.txt`, text: `${[...heading, ...lines].join('\n')}\n`, isPrivate: true };
 };
 const secretFiles = (request, { inputs }, keys) => {
-    const { keysDir, inputFiles, home } = request;
-    const fileNames = key_notes/* KEY_FILE_NAMES */._Q;
-    const known = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
-        (input === 'ssh-private-key' ? undefined : inputFiles[input]);
-    return {
-        inputs,
-        pathOf: (input) => shellPath(known(input) ?? `PATH/TO/${input}`, home),
-        advice: secretInputs(inputs, 'changes').every(known)
-            ? []
-            : ['Replace PATH/TO/... with your own files; see', pageAddress(request, 'secrets.md')],
-    };
+	const { keysDir, inputFiles, home } = request;
+	const fileNames = key_notes/* KEY_FILE_NAMES */._Q;
+	const known = (input) => keys.find(({ path }) => path === (0,external_node_path_.join)(keysDir, fileNames[input] ?? input))?.path ??
+		(input === 'ssh-private-key' ? undefined : inputFiles[input]);
+	return {
+		inputs,
+		pathOf: (input) => shellPath(known(input) ?? `PATH/TO/${input}`, home),
+		advice: secretInputs(inputs, 'changes').every(known)
+			? []
+			: ['Replace PATH/TO/... with your own files; see', pageAddress(request, 'secrets.md')],
+	};
 };
 const gitHubSteps = (request, { inputs, pathOf, advice }) => {
-    const { environment, ci } = request;
-    const fill = (name, secrets) => [
-        (0,advised_command/* shell */.vf) `gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
-        ...secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`),
-    ];
-    return [
-        {
-            text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
-            commands: [
-                ...fill(environment, secretInputs(inputs, 'changes')),
-                ...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
-            ],
-        },
-        {
-            text: [
-                'In Settings > Environments, restrict both to your default branch.',
-                ...(ci === 'github-review'
-                    ? [
-                        'Protect that branch, require an approving review for pull requests, and',
-                        'enable "Require approval of the most recent reviewable push".',
-                    ]
-                    : [
-                        `Add required reviewers to ${environment}, or deploys need no approval.`,
-                        'If your GitHub plan lacks that setting, see',
-                        pageAddress(request, 'workflows.md'),
-                    ]),
-            ],
-        },
-        {
-            text: [
-                'Install git and curl on the runner, and enable issues for alerts.',
-                'In a public repository, allow pull_request_target in an Actions policy.',
-            ],
-        },
-    ];
+	const { environment, ci } = request;
+	const fill = (name, secrets) => [
+		(0,advised_command/* shell */.vf) `gh api --silent --method PUT ${`repos/{owner}/{repo}/environments/${name}`}`,
+		...secrets.map((input) => `${(0,advised_command/* shell */.vf) `gh secret set ${secretName(request, input)} --env ${name}`} <${pathOf(input)}`),
+	];
+	return [
+		{
+			text: ['Store the secrets. This replaces existing secrets with the same names.', ...advice],
+			commands: [
+				...fill(environment, secretInputs(inputs, 'changes')),
+				...fill(readOnlyEnvironment(environment), secretInputs(inputs, 'looks')),
+			],
+		},
+		{
+			text: [
+				'In Settings > Environments, restrict both to your default branch.',
+				...(ci === 'github-review'
+					? [
+						'Protect that branch, require an approving review for pull requests, and',
+						'enable "Require approval of the most recent reviewable push".',
+					]
+					: [
+						`Add required reviewers to ${environment}, or deploys need no approval.`,
+						'If your GitHub plan lacks that setting, see',
+						pageAddress(request, 'workflows.md'),
+					]),
+			],
+		},
+		{
+			text: [
+				'Install git and curl on the runner, and enable issues for alerts.',
+				'In a public repository, allow pull_request_target in an Actions policy.',
+			],
+		},
+	];
 };
 const giteaSteps = (request, { inputs, pathOf, advice }) => [
-    {
-        text: [
-            KEYS_EXPOSED,
-            'The server sends every secret to every job, so use a separate repository',
-            'that only the administrators of the cluster can write to. See',
-            pageAddress(request, 'other-ci.md'),
-        ],
-    },
-    {
-        text: [
-            'In Settings > Actions > Secrets, add the contents of these files:',
-            ...secretInputs(inputs, 'changes').map((input) => `- ${secretName(request, input)}: ${pathOf(input)}`),
-            ...advice,
-        ],
-    },
-    {
-        text: [
-            'In Settings > Branches, protect your default branch.',
-            request.ci === 'github-review'
-                ? 'Require one approval, and enable "Dismiss stale approvals".'
-                : 'The workflow deploys each merge without approval.',
-        ],
-    },
-    {
-        text: [
-            'Install git and curl on the runner, and enable issues for alerts.',
-            'Make the repository of this action public, because jobs cannot clone',
-            'another private repository.',
-        ],
-    },
+	{
+		text: [
+			KEYS_EXPOSED,
+			'The server sends every secret to every job, so use a separate repository',
+			'that only the administrators of the cluster can write to. See',
+			pageAddress(request, 'other-ci.md'),
+		],
+	},
+	{
+		text: [
+			'In Settings > Actions > Secrets, add the contents of these files:',
+			...secretInputs(inputs, 'changes').map((input) => `- ${secretName(request, input)}: ${pathOf(input)}`),
+			...advice,
+		],
+	},
+	{
+		text: [
+			'In Settings > Branches, protect your default branch.',
+			request.ci === 'github-review'
+				? 'Require one approval, and enable "Dismiss stale approvals".'
+				: 'The workflow deploys each merge without approval.',
+		],
+	},
+	{
+		text: [
+			'Install git and curl on the runner, and enable issues for alerts.',
+			'Make the repository of this action public, because jobs cannot clone',
+			'another private repository.',
+		],
+	},
 ];
 const lastSteps = (request, { toCommit }) => {
-    const { uses, ci, branches, root, workflowPath } = request;
-    return [
-        ...(uses.startsWith('your-org/')
-            ? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
-            : []),
-        {
-            text: [
-                'Commit these files, including any that .gitignore excludes:',
-                ...toCommit.map(({ path }) => `- ${(0,external_node_path_.relative)(root, path)}`),
-                ci === 'github-review'
-                    ? 'Deploy from your terminal first. Later changes need an approved pull request.'
-                    : `A push to ${branches.join(' or ')} then deploys.`,
-            ],
-        },
-        {
-            text: [
-                `When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(workflowPath).backup)} once.`,
-                'The health check fails until there is a backup.',
-            ],
-        },
-    ];
+	const { uses, ci, branches, root, workflowPath } = request;
+	return [
+		...(uses.startsWith('your-org/')
+			? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
+			: []),
+		{
+			text: [
+				'Commit these files, including any that .gitignore excludes:',
+				...toCommit.map(({ path }) => `- ${(0,external_node_path_.relative)(root, path)}`),
+				ci === 'github-review'
+					? 'Deploy from your terminal first. Later changes need an approved pull request.'
+					: `A push to ${branches.join(' or ')} then deploys.`,
+			],
+		},
+		{
+			text: [
+				`When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(workflowPath).backup)} once.`,
+				'The health check fails until there is a backup.',
+			],
+		},
+	];
 };
 const sshOptionPath = (path) => {
-    const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
-    return /[\s']/.test(path) ? `"${escaped}"` : escaped;
+	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
+	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
 };
 const authorizeKey = ({ keysDir, inputFiles, home }, { desired, inputs }) => {
-    const { jumps } = desired.ssh;
-    const ownKey = inputFiles['ssh-private-key'];
-    const proxy = inputs['ssh-proxy-command'];
-    // A proxy command may be a script in the repository. But ssh-copy-id passes the path of its key through
-    // `eval`, where nothing can protect these characters.
-    const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
-    const keyFile = (name) => (staysInRepository ? (0,external_node_path_.join)(keysDir, name) : name);
-    const command = ({ user, host, port }, through) => {
-        const route = through.length > 0
-            ? `ProxyJump=${through.map(known_hosts/* formatTarget */.P4).join(',')}`
-            : proxy && `ProxyCommand=${proxy}`;
-        const options = [
-            `UserKnownHostsFile=${sshOptionPath(keyFile(key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
-            ownKey && `IdentityFile=${sshOptionPath((0,external_node_path_.resolve)(ownKey))}`,
-            port !== 22 && `Port=${port}`,
-            route,
-        ].flatMap((option) => (option ? ['-o', option] : []));
-        const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
-        // Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
-        return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
-    };
-    const copies = [
-        ...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
-        ...desired.members.map(({ ssh }) => command(ssh, jumps)),
-    ];
-    return [
-        (0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
-        ...(staysInRepository ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
-    ];
+	const { jumps } = desired.ssh;
+	const ownKey = inputFiles['ssh-private-key'];
+	const proxy = inputs['ssh-proxy-command'];
+	// A proxy command may be a script in the repository. But ssh-copy-id passes the path of its key through
+	// `eval`, where nothing can protect these characters.
+	const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
+	const keyFile = (name) => (staysInRepository ? (0,external_node_path_.join)(keysDir, name) : name);
+	const command = ({ user, host, port }, through) => {
+		const route = through.length > 0
+			? `ProxyJump=${through.map(known_hosts/* formatTarget */.P4).join(',')}`
+			: proxy && `ProxyCommand=${proxy}`;
+		const options = [
+			`UserKnownHostsFile=${sshOptionPath(keyFile(key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
+			ownKey && `IdentityFile=${sshOptionPath((0,external_node_path_.resolve)(ownKey))}`,
+			port !== 22 && `Port=${port}`,
+			route,
+		].flatMap((option) => (option ? ['-o', option] : []));
+		const publicKey = keyFile(`${key_notes/* KEY_FILE_NAMES */._Q['ssh-private-key']}.pub`);
+		// Without -f, ssh-copy-id mistakes a login with the person's key for one with the new key, and skips it.
+		return (0,advised_command/* shell */.vf) `ssh-copy-id ${['-f', '-i', publicKey, ...options, `${user}@${host}`]}`;
+	};
+	const copies = [
+		...jumps.map((jump, index) => command(jump, jumps.slice(0, index))),
+		...desired.members.map(({ ssh }) => command(ssh, jumps)),
+	];
+	return [
+		(0,advised_command/* shell */.vf) `mkdir -p ~/.ssh`,
+		...(staysInRepository ? copies : [`cd ${shellPath(keysDir, home)}`, ...copies, 'cd -']),
+	];
 };
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
@@ -1374,22 +1374,22 @@ var cluster_member = __webpack_require__(16918);
 
 
 const withoutSshAlias = async (member, all, { findRoute, dialog }) => {
-    const { address: alias, ssh } = member;
-    // A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.
-    const isForwarded = (0,addresses/* isLoopbackAddress */.Ow)(ssh.host) || all.filter((one) => one.ssh.host === ssh.host).length > 1;
-    if ((0,cluster_member/* isIpAddress */.oX)(alias) || alias === ssh.host || isForwarded)
-        return member;
-    // With a proxy command, the lookup skips the jump hosts, which do not matter here.
-    const texts = { hosts: alias, 'ssh-proxy-command': 'unused' };
-    const route = await findRoute?.((input) => texts[input] ?? '');
-    if (route?.stops.at(-1)?.target.host !== ssh.host)
-        return member;
-    dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`);
-    return {
-        ...member,
-        address: ssh.host,
-        name: member.name === (0,cluster_member/* defaultMemberName */.f6)(alias) ? alias : member.name,
-    };
+	const { address: alias, ssh } = member;
+	// A HostName on loopback, or one that several hosts share, is a forwarded port instead of the host itself.
+	const isForwarded = (0,addresses/* isLoopbackAddress */.Ow)(ssh.host) || all.filter((one) => one.ssh.host === ssh.host).length > 1;
+	if ((0,cluster_member/* isIpAddress */.oX)(alias) || alias === ssh.host || isForwarded)
+		return member;
+	// With a proxy command, the lookup skips the jump hosts, which do not matter here.
+	const texts = { hosts: alias, 'ssh-proxy-command': 'unused' };
+	const route = await findRoute?.((input) => texts[input] ?? '');
+	if (route?.stops.at(-1)?.target.host !== ssh.host)
+		return member;
+	dialog.print(`${alias} is an SSH alias, so its member will advertise ${ssh.host}.`);
+	return {
+		...member,
+		address: ssh.host,
+		name: member.name === (0,cluster_member/* defaultMemberName */.f6)(alias) ? alias : member.name,
+	};
 };
 
 // EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
@@ -1427,119 +1427,119 @@ var current_member = __webpack_require__(68763);
 
 
 const otherEtcdServices = (hosts) => {
-    const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
-        ...foreignEtcd
-            .filter(({ container, byHand }) => container === undefined && !byHand)
-            .map(({ unit }) => unit),
-        ...dormantEtcd
-            .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* findPlaces */.Ch)(etcd))
-            .map(({ name }) => name),
-    ]);
-    return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
+	const units = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
+		...foreignEtcd
+			.filter(({ container, byHand }) => container === undefined && !byHand)
+			.map(({ unit }) => unit),
+		...dormantEtcd
+			.filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* findPlaces */.Ch)(etcd))
+			.map(({ name }) => name),
+	]);
+	return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
 };
 const inputsForMembers = (desired, hosts, login) => {
-    const found = desired.members.flatMap((member, index) => {
-        const host = hosts[index];
-        const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
-        return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
-    });
-    const gaps = [...new Set(found.flatMap((member) => member.gaps))].map((gap) => {
-        const names = found.filter((member) => member.gaps.includes(gap)).map(({ name }) => name);
-        return `${names.join(', ')}: ${gap}`;
-    });
-    const inputs = {
-        hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
-        'allow-even-members': String(desired.members.length % 2 === 0),
-    };
-    for (const input of table/* INPUT_NAMES */.Qh) {
-        const values = found.flatMap((member) => member.inputs[input] ?? []);
-        const frequency = (value) => values.filter((other) => other === value).length;
-        const [common] = values.toSorted((a, b) => frequency(b) - frequency(a));
-        if (common === undefined)
-            continue;
-        inputs[input] = common;
-        const others = found
-            .filter((member) => (member.inputs[input] ?? common) !== common)
-            .map(({ name }) => name);
-        if (others.length > 0)
-            gaps.push(`${others.join(', ')}: ${input} differs from that of the other members`);
-    }
-    return { inputs, gaps };
+	const found = desired.members.flatMap((member, index) => {
+		const host = hosts[index];
+		const settings = host && (0,settings_settings/* serviceSettings */.xw)(host);
+		return settings ? [{ name: member.name, ...inputsForMember(desired, member, host, settings) }] : [];
+	});
+	const gaps = [...new Set(found.flatMap((member) => member.gaps))].map((gap) => {
+		const names = found.filter((member) => member.gaps.includes(gap)).map(({ name }) => name);
+		return `${names.join(', ')}: ${gap}`;
+	});
+	const inputs = {
+		hosts: desired.members.map((member, index) => hostLine(member, hosts[index], login)).join('\n'),
+		'allow-even-members': String(desired.members.length % 2 === 0),
+	};
+	for (const input of table/* INPUT_NAMES */.Qh) {
+		const values = found.flatMap((member) => member.inputs[input] ?? []);
+		const frequency = (value) => values.filter((other) => other === value).length;
+		const [common] = values.toSorted((a, b) => frequency(b) - frequency(a));
+		if (common === undefined)
+			continue;
+		inputs[input] = common;
+		const others = found
+			.filter((member) => (member.inputs[input] ?? common) !== common)
+			.map(({ name }) => name);
+		if (others.length > 0)
+			gaps.push(`${others.join(', ')}: ${input} differs from that of the other members`);
+	}
+	return { inputs, gaps };
 };
 const hostLine = (member, host, login) => {
-    const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
-    const found = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
-    const { address } = found;
-    const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
-    const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
-    const target = (0,known_hosts/* formatTarget */.P4)(member.ssh);
-    return [
-        address,
-        ...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
-        ...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
-        ...((0,addresses/* addressWords */.SW)(found) === '' ? [] : [(0,addresses/* addressWords */.SW)(found)]),
-    ].join(' ');
+	const settings = (host && (0,settings_settings/* serviceSettings */.xw)(host)) ?? (0,settings_settings/* resolveSettings */.Mo)({ argv: [] });
+	const found = addressingOf(member, host ? (0,current_member/* unitTextOf */.X7)(host) : '', settings);
+	const { address } = found;
+	const foundName = /^[\w.:-]+$/.exec(settings.value('name'))?.[0];
+	const name = member.name === (0,cluster_member/* defaultMemberName */.f6)(member.address) ? (foundName ?? member.name) : member.name;
+	const target = (0,known_hosts/* formatTarget */.P4)(member.ssh);
+	return [
+		address,
+		...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
+		...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
+		...((0,addresses/* addressWords */.SW)(found) === '' ? [] : [(0,addresses/* addressWords */.SW)(found)]),
+	].join(' ');
 };
 const addressingOf = (member, unit, settings) => {
-    const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
-    if ((0,unit_unit/* isOurUnit */.ru)(unit))
-        return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).words };
-    if (peer === undefined)
-        return member;
-    const isApart = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
-    return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
+	const [client, peer] = ['advertise-client-urls', 'initial-advertise-peer-urls'].map((flag) => (0,read_unit/* mainUrl */.FI)(flag, settings)?.address);
+	if ((0,unit_unit/* isOurUnit */.ru)(unit))
+		return { address: client ?? member.address, ...(0,read_unit/* inputsFromUnit */.Ae)(unit).words };
+	if (peer === undefined)
+		return member;
+	const isApart = client !== undefined && [client, peer].every((one) => !(0,addresses/* isLoopbackAddress */.Ow)(one) && !(0,in_force/* isEveryAddress */.SW)(one));
+	return { address: isApart ? client : peer, peer, ...(member.listen && { listen: member.listen }) };
 };
 const inputsForMember = (desired, member, host, settings) => {
-    const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
-    const unit = (0,current_member/* unitTextOf */.X7)(host);
-    // Another tool's member keeps all its settings.
-    if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
-        return { inputs: ca, gaps: [] };
-    const { inputs, gaps } = etcdArgsInput(desired, member, settings);
-    return {
-        inputs: {
-            ...inputs,
-            ...ca,
-            ...certificateLifetimeInputs(desired, host),
-            'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
-        },
-        gaps,
-    };
+	const ca = host.files.ca?.text ? { 'ca-cert': host.files.ca.text } : {};
+	const unit = (0,current_member/* unitTextOf */.X7)(host);
+	// Another tool's member keeps all its settings.
+	if ((0,current_member/* managerOf */.dM)(host) !== 'etcd-deploy')
+		return { inputs: ca, gaps: [] };
+	const { inputs, gaps } = etcdArgsInput(desired, member, settings);
+	return {
+		inputs: {
+			...inputs,
+			...ca,
+			...certificateLifetimeInputs(desired, host),
+			'keep-proxy': String((0,read_unit/* inputsFromUnit */.Ae)(unit).keepProxy),
+		},
+		gaps,
+	};
 };
 const etcdArgsInput = (desired, member, settings) => {
-    const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
-    const standard = new Set([flags_flags/* TOKEN */.CV, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
-    const flags = settings.configFile
-        ? [{ name: 'config-file', value: settings.configFile.path }]
-        : settings.known.filter(({ name }) => settings.get(name).from === 'flag');
-    const extra = flags.filter(({ name, value }) => !standard.has(name) ||
-        (!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
-    const lines = [];
-    const gaps = [];
-    for (const flag of extra) {
-        const name = `--${flag.name}`;
-        const line = `${name}=${flag.value}`;
-        if ((0,settings_hidden/* redactValue */.FI)(name, flag.value) !== flag.value)
-            gaps.push(`${name} may contain a secret`);
-        else if (/\p{Cc}/u.test(line) || (0,check_flag/* judgeFlag */.GV)('', flag, extra)?.verdict === 'refused')
-            gaps.push(`etcd-args does not accept ${name}`);
-        else
-            lines.push(line);
-    }
-    return { inputs: { 'etcd-args': lines.join('\n') }, gaps };
+	const plain = { ...desired, etcd: { ...desired.etcd, args: [], localHttpListener: false } };
+	const standard = new Set([flags_flags/* TOKEN */.CV, ...(0,flags_flags/* memberFlags */.mR)(plain, member).map(({ name }) => name)]);
+	const flags = settings.configFile
+		? [{ name: 'config-file', value: settings.configFile.path }]
+		: settings.known.filter(({ name }) => settings.get(name).from === 'flag');
+	const extra = flags.filter(({ name, value }) => !standard.has(name) ||
+		(!desired.etcd.inherited && flags_flags/* TUNING */.oT.some((flag) => flag.name === name && flag.value !== value)));
+	const lines = [];
+	const gaps = [];
+	for (const flag of extra) {
+		const name = `--${flag.name}`;
+		const line = `${name}=${flag.value}`;
+		if ((0,settings_hidden/* redactValue */.FI)(name, flag.value) !== flag.value)
+			gaps.push(`${name} may contain a secret`);
+		else if (/\p{Cc}/u.test(line) || (0,check_flag/* judgeFlag */.GV)('', flag, extra)?.verdict === 'refused')
+			gaps.push(`etcd-args does not accept ${name}`);
+		else
+			lines.push(line);
+	}
+	return { inputs: { 'etcd-args': lines.join('\n') }, gaps };
 };
 const certificateLifetimeInputs = ({ certificates }, { files }) => {
-    const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
-    const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
-    // A certificate that ends with its CA was cut short, and does not show how many days were asked for.
-    if (!ca || !certificate || certificate.notAfter >= ca.notAfter)
-        return {};
-    const days = Math.max(1, Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / issue/* DAY_MS */.sO));
-    return {
-        'certificate-days': String(days),
-        // Short-lived certificates are renewed in the last third of their life.
-        ...(days * issue/* DAY_MS */.sO <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
-    };
+	const ca = (0,pki_certificate/* readCertificate */.w$)(files.ca?.text ?? '');
+	const certificate = (0,pki_certificate/* readCertificate */.w$)(files.serverCertificate?.text ?? '');
+	// A certificate that ends with its CA was cut short, and does not show how many days were asked for.
+	if (!ca || !certificate || certificate.notAfter >= ca.notAfter)
+		return {};
+	const days = Math.max(1, Math.round((certificate.notAfter.getTime() - certificate.notBefore.getTime()) / issue/* DAY_MS */.sO));
+	return {
+		'certificate-days': String(days),
+		// Short-lived certificates are renewed in the last third of their life.
+		...(days * issue/* DAY_MS */.sO <= certificates.renewBeforeMs && { 'renew-before': `${(days * 24) / 3}h` }),
+	};
 };
 
 ;// CONCATENATED MODULE: ./src/init/survey.ts
@@ -1565,156 +1565,156 @@ const certificateLifetimeInputs = ({ certificates }, { files }) => {
 
 
 const NEW_CLUSTER = {
-    'bin-dir': '/usr/local/bin',
-    'ca-dir': '/etc/etcd/pki',
-    'certificate-subject': 'CN=etcd',
+	'bin-dir': '/usr/local/bin',
+	'ca-dir': '/etc/etcd/pki',
+	'certificate-subject': 'CN=etcd',
 };
 const directoriesToOmit = (plan, wanted) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'place-of-other-cluster')
-    ? ['bin-dir', 'ca-dir'].filter((name) => wanted[name] === undefined)
-    : [];
+	? ['bin-dir', 'ca-dir'].filter((name) => wanted[name] === undefined)
+	: [];
 const SHAPING = [...desired/* KEPT_INPUTS */.fe, 'etcd-args', 'layout'];
 const surveyHosts = async ({ given, inherited }, sessions, around) => {
-    const { env, dialog } = around;
-    const planWith = async (inputs) => {
-        const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env));
-        const { desired, observed } = await observeAsDeploy(parsed, sessions, around);
-        const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
-        return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
-    };
-    const found = await detectClusterInputs({ ...forLogin(given, inherited), ...given }, sessions, around);
-    const wanted = { ...inherited, ...given };
-    const preferred = found.isRunning
-        ? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
-        : { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs };
-    let result = await planWith(preferred);
-    const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
-    const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted);
-    if (taken.length > 0)
-        result = await planWithout(taken);
-    // Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
-    for (const names of found.isRunning ? [SHAPING, ['version']] : []) {
-        const unasked = names.filter((name) => preferred[name] && !(name in found.inputs));
-        const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
-        if (!isEmpty && unasked.length > 0)
-            result = await planWithout(unasked);
-    }
-    const { inputs, desired, plan, warnings, clusterId } = result;
-    if (plan.kind === 'blocked')
-        throw (0,blocked/* blockedFailure */.Lg)(plan, 'a deploy would be refused');
-    for (const warning of new Set([...warnings, ...(plan.warnings ?? [])]))
-        dialog.print(`Warning: ${warning}`);
-    return {
-        isNewCluster: !found.isRunning,
-        inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: release/* RECOMMENDED */.Q$ }), ...inputs },
-        desired,
-        plan,
-    };
+	const { env, dialog } = around;
+	const planWith = async (inputs) => {
+		const parsed = parseAfterLogin(() => parseInputs({ ...inputs, operation: 'plan' }, env));
+		const { desired, observed } = await observeAsDeploy(parsed, sessions, around);
+		const plan = (0,make_plan/* makePlan */.Cs)(desired, observed, { now: new Date() });
+		return { inputs, desired, plan, warnings: parsed.warnings, clusterId: observed.cluster?.clusterId ?? '' };
+	};
+	const found = await detectClusterInputs({ ...forLogin(given, inherited), ...given }, sessions, around);
+	const wanted = { ...inherited, ...given };
+	const preferred = found.isRunning
+		? { ...inherited, ...(found.version && { version: found.version }), ...found.inputs }
+		: { ...NEW_CLUSTER, ...wanted, ...(await caForNewCluster(wanted, around)), ...found.inputs };
+	let result = await planWith(preferred);
+	const planWithout = (names) => planWith({ ...result.inputs, ...Object.fromEntries(names.map((name) => [name, ''])) });
+	const taken = found.isRunning ? [] : directoriesToOmit(result.plan, wanted);
+	if (taken.length > 0)
+		result = await planWithout(taken);
+	// Neither `defaults` nor the version, which may be that of a distribution's build, may cause a change.
+	for (const names of found.isRunning ? [SHAPING, ['version']] : []) {
+		const unasked = names.filter((name) => preferred[name] && !(name in found.inputs));
+		const isEmpty = result.plan.kind === 'ready' && result.plan.stages.length === 0;
+		if (!isEmpty && unasked.length > 0)
+			result = await planWithout(unasked);
+	}
+	const { inputs, desired, plan, warnings, clusterId } = result;
+	if (plan.kind === 'blocked')
+		throw (0,blocked/* blockedFailure */.Lg)(plan, 'a deploy would be refused');
+	for (const warning of new Set([...warnings, ...(plan.warnings ?? [])]))
+		dialog.print(`Warning: ${warning}`);
+	return {
+		isNewCluster: !found.isRunning,
+		inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: release/* RECOMMENDED */.Q$ }), ...inputs },
+		desired,
+		plan,
+	};
 };
 const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* newMemberFinder */.P)({ inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
 const caForNewCluster = async (given, { keepSecret }) => {
-    if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
-        return {};
-    const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date());
-    keepSecret(privateKeyPem());
-    return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
+	if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
+		return {};
+	const { certificatePem, privateKeyPem } = await (0,new_ca/* createCa */.x)(new Date());
+	keepSecret(privateKeyPem());
+	return { 'ca-cert': certificatePem, 'ca-key': privateKeyPem() };
 };
 const detectClusterInputs = async (given, sessions, around) => {
-    const { env, dialog } = around;
-    const login = {
-        user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
-        port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
-    };
-    const asked = parseAfterLogin(() => parseForSurvey(given, env)).desired;
-    const request = { ports: [asked.etcd.clientPort, asked.etcd.peerPort] };
-    const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
-        const layout = { ...asked.layout, serviceName: serviceOn(index) ?? asked.layout.serviceName };
-        return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...asked, layout }), request)).host;
-    }));
-    const first = await observe(() => undefined);
-    const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))];
-    // Some tools name the service after its member. With one on each host, there is nothing to choose.
-    const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1);
-    const service = given['service-name'] ??
-        (isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog));
-    const atService = {
-        ...(service && (places/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
-        ...given,
-    };
-    const running = await observe((index) => service ?? byHost[index]?.[0]);
-    const hostsInput = (members) => inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? '';
-    const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)), sessions, around);
-    const hasEtcd = (host) => host && (host.runBy ?? (0,settings_settings/* serviceSettings */.xw)(host));
-    const advertised = asked.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, asked.members, around));
-    const hosts = hostsInput(await Promise.all(advertised));
-    const member = observed.hosts.find(hasEtcd);
-    if (member === undefined)
-        return { isRunning: false, inputs: { hosts } };
-    const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login);
-    dialog.print(`Found etcd as ${member.runBy ?? (0,places/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
-    if (gaps.length > 0)
-        dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
-    const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts };
-    const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
-    const isOneVersion = others.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
-    if (needed['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
-        return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) };
-    throw new src_failure/* Failure */.HR({
-        what: 'the inputs cannot describe this cluster',
-        why: 'no member has a CA certificate',
-        next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
-    });
+	const { env, dialog } = around;
+	const login = {
+		user: given['ssh-user'] ?? (0,table/* defaultOf */.HA)('ssh-user'),
+		port: Number(given['ssh-port'] ?? (0,table/* defaultOf */.HA)('ssh-port')),
+	};
+	const asked = parseAfterLogin(() => parseForSurvey(given, env)).desired;
+	const request = { ports: [asked.etcd.clientPort, asked.etcd.peerPort] };
+	const observe = (serviceOn) => Promise.all(sessions.map(async (session, index) => {
+		const layout = { ...asked.layout, serviceName: serviceOn(index) ?? asked.layout.serviceName };
+		return (await (0,facts/* readFacts */.M)((0,locate_sites/* makeSite */.KK)(session, { ...asked, layout }), request)).host;
+	}));
+	const first = await observe(() => undefined);
+	const [services, byHost] = [servicesOn(first), first.map((host) => servicesOn([host]))];
+	// Some tools name the service after its member. With one on each host, there is nothing to choose.
+	const isNamedByHost = services.length > 1 && byHost.every((names) => names.length <= 1);
+	const service = given['service-name'] ??
+		(isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog));
+	const atService = {
+		...(service && (places/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
+		...given,
+	};
+	const running = await observe((index) => service ?? byHost[index]?.[0]);
+	const hostsInput = (members) => inputsForMembers({ ...asked, members }, running, login).inputs.hosts ?? '';
+	const { desired, sites, observed } = await observeAsDeploy(parseAfterLogin(() => parseForSurvey({ ...atService, hosts: hostsInput(asked.members) }, env)), sessions, around);
+	const hasEtcd = (host) => host && (host.runBy ?? (0,settings_settings/* serviceSettings */.xw)(host));
+	const advertised = asked.members.map(async (one, index) => hasEtcd(observed.hosts[index]) ? one : withoutSshAlias(one, asked.members, around));
+	const hosts = hostsInput(await Promise.all(advertised));
+	const member = observed.hosts.find(hasEtcd);
+	if (member === undefined)
+		return { isRunning: false, inputs: { hosts } };
+	const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login);
+	dialog.print(`Found etcd as ${member.runBy ?? (0,places/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
+	if (gaps.length > 0)
+		dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
+	const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts };
+	const [version = '', ...others] = new Set(observed.hosts.map((host) => (0,versions/* servedVersion */.aw)(host, observed.cluster)));
+	const isOneVersion = others.length === 0 && version !== '' && (0,parse_release/* parseVersionInput */.gX)(version).ok;
+	if (needed['ca-cert'] || (0,adopted/* runsWithoutCa */.PZ)(observed.hosts))
+		return { isRunning: true, inputs: needed, ...(isOneVersion && { version }) };
+	throw new src_failure/* Failure */.HR({
+		what: 'the inputs cannot describe this cluster',
+		why: 'no member has a CA certificate',
+		next: 'pass the CA of its certificates as --ca-cert @FILE to see what a deploy would do; see docs/existing-clusters.md',
+	});
 };
 const servicesOn = (hosts) => [
-    ...new Set([
-        ...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
-        ...otherEtcdServices(hosts),
-    ]),
+	...new Set([
+		...(hosts.some(settings_settings/* serviceSettings */.xw) ? [(0,table/* defaultOf */.HA)('service-name')] : []),
+		...otherEtcdServices(hosts),
+	]),
 ];
 const portInputs = (service, hosts) => {
-    const unit = (0,places/* unitName */.Cq)({ serviceName: service });
-    const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
-        ...foreignEtcd.filter((etcd) => etcd.unit === unit),
-        ...dormantEtcd.filter(({ name }) => name === unit),
-    ]);
-    // The service that was observed is in neither list.
-    const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
-    const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* placesIn */.yN)(settings)) : [];
-    return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
+	const unit = (0,places/* unitName */.Cq)({ serviceName: service });
+	const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
+		...foreignEtcd.filter((etcd) => etcd.unit === unit),
+		...dormantEtcd.filter(({ name }) => name === unit),
+	]);
+	// The service that was observed is in neither list.
+	const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
+	const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* placesIn */.yN)(settings)) : [];
+	return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
 };
 const withGivenPorts = (services, given, hosts) => {
-    const inputs = ['client-port', 'peer-port'].filter((name) => given[name]);
-    const matching = services.filter((service) => inputs.every((name) => portInputs(service, hosts)[name] === given[name]));
-    return matching.length > 0 ? matching : services;
+	const inputs = ['client-port', 'peer-port'].filter((name) => given[name]);
+	const matching = services.filter((service) => inputs.every((name) => portInputs(service, hosts)[name] === given[name]));
+	return matching.length > 0 ? matching : services;
 };
 const chooseService = async (names, dialog) => {
-    if (names.length < 2)
-        return names[0];
-    return (0,init_dialog/* askQuestion */.e$)(dialog, {
-        text: `Which service is the cluster? (${names.join(', ')})`,
-        suggested: '',
-        check: (name) => {
-            if (!names.includes(name))
-                throw new src_failure/* Failure */.HR({
-                    what: `the hosts have several etcd services: ${names.join(', ')}`,
-                    next: `choose one (${names.every((one) => places/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
-                });
-        },
-    });
+	if (names.length < 2)
+		return names[0];
+	return (0,init_dialog/* askQuestion */.e$)(dialog, {
+		text: `Which service is the cluster? (${names.join(', ')})`,
+		suggested: '',
+		check: (name) => {
+			if (!names.includes(name))
+				throw new src_failure/* Failure */.HR({
+					what: `the hosts have several etcd services: ${names.join(', ')}`,
+					next: `choose one (${names.every((one) => places/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
+				});
+		},
+	});
 };
 const parseAfterLogin = (parse) => {
-    try {
-        return parse();
-    }
-    catch (cause) {
-        if (!(cause instanceof src_failure/* Failure */.HR))
-            throw cause;
-        throw new src_failure/* Failure */.HR({
-            what: 'a deploy would reject the inputs for these hosts',
-            next: 'set other values with flags',
-            each: cause.facts.whatInParts?.items ?? cause.facts.each,
-            cause,
-        });
-    }
+	try {
+		return parse();
+	}
+	catch (cause) {
+		if (!(cause instanceof src_failure/* Failure */.HR))
+			throw cause;
+		throw new src_failure/* Failure */.HR({
+			what: 'a deploy would reject the inputs for these hosts',
+			next: 'set other values with flags',
+			each: cause.facts.whatInParts?.items ?? cause.facts.each,
+			cause,
+		});
+	}
 };
 
 ;// CONCATENATED MODULE: ./src/init/init.ts
@@ -1736,78 +1736,78 @@ const parseAfterLogin = (parse) => {
 
 const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
 const init = async (commandLine, findRoute) => {
-    const { stdin, stdout, stderr, env } = process;
-    const keeper = (0,redact/* makeSecretRegistry */.yK)();
-    for (const stream of [stdout, stderr])
-        stream.on('error', () => undefined);
-    const [wrapOut, wrapErr] = await Promise.all([(0,wrap/* wrapperFor */.f)(stdout, env), (0,wrap/* wrapperFor */.f)(stderr, env)]);
-    const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* inert */.tJ)(keeper.redact(text)))}\n`);
-    const isInteractive = stdin.isTTY && stderr.isTTY;
-    // The conversation is on standard error, so that it stays visible if the result is redirected to a file.
-    const dialog = {
-        print: printTo(stderr, wrapErr),
-        prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
-    };
-    const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute };
-    let request;
-    try {
-        request = await readInitRequest(commandLine, around);
-        printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, around));
-        return EXIT.done;
-    }
-    catch (error) {
-        if (!(error instanceof src_failure/* Failure */.HR))
-            throw error;
-        const failure = request ? error.withState('no file was written and no host was changed') : error;
-        printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, keeper.redact)}`);
-        if (error instanceof init_dialog/* Cancelled */.cJ)
-            return EXIT.cancelled;
-        return request ? EXIT.failed : EXIT.badInput;
-    }
+	const { stdin, stdout, stderr, env } = process;
+	const keeper = (0,redact/* makeSecretRegistry */.yK)();
+	for (const stream of [stdout, stderr])
+		stream.on('error', () => undefined);
+	const [wrapOut, wrapErr] = await Promise.all([(0,wrap/* wrapperFor */.f)(stdout, env), (0,wrap/* wrapperFor */.f)(stderr, env)]);
+	const printTo = (stream, wrap) => (text) => void stream.write(`${wrap((0,src_text/* inert */.tJ)(keeper.redact(text)))}\n`);
+	const isInteractive = stdin.isTTY && stderr.isTTY;
+	// The conversation is on standard error, so that it stays visible if the result is redirected to a file.
+	const dialog = {
+		print: printTo(stderr, wrapErr),
+		prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
+	};
+	const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute };
+	let request;
+	try {
+		request = await readInitRequest(commandLine, around);
+		printTo(stdout, wrapOut)(await surveyAndWriteFiles(request, around));
+		return EXIT.done;
+	}
+	catch (error) {
+		if (!(error instanceof src_failure/* Failure */.HR))
+			throw error;
+		const failure = request ? error.withState('no file was written and no host was changed') : error;
+		printTo(stderr, wrapErr)(`Error: ${(0,error_layout/* layOutError */.B)(failure, keeper.redact)}`);
+		if (error instanceof init_dialog/* Cancelled */.cJ)
+			return EXIT.cancelled;
+		return request ? EXIT.failed : EXIT.badInput;
+	}
 };
 const surveyAndWriteFiles = async (answers, around) => {
-    const { env, dialog } = around;
-    const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env);
-    dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
-    const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, around);
-    const request = {
-        ...answers,
-        given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
-    };
-    let survey;
-    try {
-        survey = await surveyHosts({ ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } }, sessions, around);
-    }
-    finally {
-        await Promise.all(sessions.map((session) => session.close()));
-    }
-    const { config, files: publicFiles } = describeInRepository(request, survey.inputs);
-    const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)];
-    const keys = keyFiles(request, survey, keyType);
-    const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
-    (0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
-    const hosts = survey.desired.members.map(({ address }) => address);
-    (0,key_notes/* writeKeyNote */.pR)({ hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles }, env, dialog.print);
-    return [
-        '',
-        ...firstRunLines(survey),
-        '',
-        'Files to commit:',
-        ...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
-        ...keysAdvice(request, survey, setup),
-        '',
-        terminalSteps(request, survey, clusterNamesIn(config.path).length),
-    ].join('\n');
+	const { env, dialog } = around;
+	const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env);
+	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
+	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, around);
+	const request = {
+		...answers,
+		given: { ...answers.given, ...(sudoPassword && { 'sudo-password': sudoPassword }) },
+	};
+	let survey;
+	try {
+		survey = await surveyHosts({ ...request, given: { ...request.given, 'ssh-known-hosts': knownHosts } }, sessions, around);
+	}
+	finally {
+		await Promise.all(sessions.map((session) => session.close()));
+	}
+	const { config, files: publicFiles } = describeInRepository(request, survey.inputs);
+	const toCommit = [...publicFiles, ...workflowFiles(request, survey.inputs)];
+	const keys = keyFiles(request, survey, keyType);
+	const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
+	(0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
+	const hosts = survey.desired.members.map(({ address }) => address);
+	(0,key_notes/* writeKeyNote */.pR)({ hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles }, env, dialog.print);
+	return [
+		'',
+		...firstRunLines(survey),
+		'',
+		'Files to commit:',
+		...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
+		...keysAdvice(request, survey, setup),
+		'',
+		terminalSteps(request, survey, clusterNamesIn(config.path).length),
+	].join('\n');
 };
 const firstRunLines = ({ isNewCluster, plan }) => {
-    if (isNewCluster)
-        return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`];
-    if (plan.stages.length === 0)
-        return ['The file describes the cluster as it runs: its plan is empty.'];
-    return [
-        'The file does not describe the cluster exactly. The first deploy would CHANGE the cluster:',
-        ...(0,lines/* planLines */.HN)(plan),
-    ];
+	if (isNewCluster)
+		return [`The hosts are ready for a new cluster. The first deploy's plan: ${plan.summary}.`];
+	if (plan.stages.length === 0)
+		return ['The file describes the cluster as it runs: its plan is empty.'];
+	return [
+		'The file does not describe the cluster exactly. The first deploy would CHANGE the cluster:',
+		...(0,lines/* planLines */.HN)(plan),
+	];
 };
 
 
@@ -1837,46 +1837,46 @@ const firstRunLines = ({ isNewCluster, plan }) => {
 
 
 const KEY_FILE_NAMES = {
-    'ssh-private-key': 'etcd-deploy',
-    'ssh-certificate': 'etcd-deploy-cert.pub',
-    'ssh-known-hosts': 'known_hosts',
-    'sudo-password': 'sudo-password',
-    'ca-cert': 'ca.pem',
-    'ca-key': 'ca-key.pem',
-    'client-cert': 'client.pem',
-    'client-key': 'client-key.pem',
-    'etcd-password': 'etcd-password',
-    'user-passwords': 'user-passwords',
+	'ssh-private-key': 'etcd-deploy',
+	'ssh-certificate': 'etcd-deploy-cert.pub',
+	'ssh-known-hosts': 'known_hosts',
+	'sudo-password': 'sudo-password',
+	'ca-cert': 'ca.pem',
+	'ca-key': 'ca-key.pem',
+	'client-cert': 'client.pem',
+	'client-key': 'client-key.pem',
+	'etcd-password': 'etcd-password',
+	'user-passwords': 'user-passwords',
 };
 const NOTED_INPUTS = [
-    'ssh-private-key',
-    'ssh-certificate',
-    'sudo-password',
-    'ca-key',
-    'client-cert',
-    'client-key',
-    'etcd-password',
+	'ssh-private-key',
+	'ssh-certificate',
+	'sudo-password',
+	'ca-key',
+	'client-cert',
+	'client-key',
+	'etcd-password',
 ];
 const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
 const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
-    const notes = keyNotesFolder(env);
-    let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
-    for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
-        path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}-${number}.json`);
-    const note = {
-        hosts,
-        user,
-        folder,
-        files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
-    };
-    try {
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
-        (0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
-        (0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
-    }
-    catch (error) {
-        print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(error)}`);
-    }
+	const notes = keyNotesFolder(env);
+	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
+	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
+		path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}-${number}.json`);
+	const note = {
+		hosts,
+		user,
+		folder,
+		files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+	};
+	try {
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
+		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.writeFileSync)(path, `${JSON.stringify(note, undefined, 2)}\n`, { flag: 'wx', mode: 0o600 });
+		(0,_durable_js__WEBPACK_IMPORTED_MODULE_2__/* .syncFile */ .gD)(path);
+	}
+	catch (error) {
+		print(`Warning: later commands will not find the keys in ${folder} by themselves: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .errorSentence */ .O8)(error)}`);
+	}
 };
 
 
@@ -1910,101 +1910,101 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 
 
 const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, dialog, keepSecret }) => {
-    const { members, ssh } = desired;
-    const auth = {
-        privateKey: secrets.sshPrivateKey,
-        passphrase: secrets.sshPassphrase,
-        certificate: secrets.sshCertificate,
-        agentSocket: env['SSH_AUTH_SOCK'],
-    };
-    const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
-    const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
-    let { sudoPassword } = secrets;
-    // Created outside the loop, so that no host gets a wrong password twice.
-    let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
-    let { knownHosts } = ssh;
-    let keyType = 'ed25519';
-    for (;;) {
-        try {
-            const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAll */ .kr)(members, {
-                auth,
-                sudoLogins,
-                proxy,
-                knownHosts,
-                hostKeyChecking: 'strict',
-                jumps: ssh.jumps,
-                onGreeting: (greeting) => {
-                    if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .lacksEd25519 */ .GZ)(greeting))
-                        keyType = 'ecdsa';
-                },
-            });
-            return {
-                sessions,
-                keyType,
-                sudoPassword,
-                knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
-            };
-        }
-        catch (error) {
-            const keys = unknownKeysIn(error);
-            if (keys.length > 0) {
-                await confirmKeys(keys, dialog);
-                knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
-                continue;
-            }
-            if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .isSudoPasswordRequired */ .ek)(error))
-                throw error;
-            sudoPassword = await askSudoPassword(dialog);
-            if (sudoPassword === '')
-                throw error;
-            keepSecret(sudoPassword);
-            sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
-        }
-    }
+	const { members, ssh } = desired;
+	const auth = {
+		privateKey: secrets.sshPrivateKey,
+		passphrase: secrets.sshPassphrase,
+		certificate: secrets.sshCertificate,
+		agentSocket: env['SSH_AUTH_SOCK'],
+	};
+	const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
+	const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
+	let { sudoPassword } = secrets;
+	// Created outside the loop, so that no host gets a wrong password twice.
+	let sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
+	let { knownHosts } = ssh;
+	let keyType = 'ed25519';
+	for (;;) {
+		try {
+			const sessions = await (0,_ssh_session_js__WEBPACK_IMPORTED_MODULE_5__/* .openAll */ .kr)(members, {
+				auth,
+				sudoLogins,
+				proxy,
+				knownHosts,
+				hostKeyChecking: 'strict',
+				jumps: ssh.jumps,
+				onGreeting: (greeting) => {
+					if ((0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .lacksEd25519 */ .GZ)(greeting))
+						keyType = 'ecdsa';
+				},
+			});
+			return {
+				sessions,
+				keyType,
+				sudoPassword,
+				knownHosts: knownHostsFor([...ssh.jumps, ...members.map((member) => member.ssh)], knownHosts),
+			};
+		}
+		catch (error) {
+			const keys = unknownKeysIn(error);
+			if (keys.length > 0) {
+				await confirmKeys(keys, dialog);
+				knownHosts = [knownHosts, ...keys.map(({ line }) => line)].join('\n');
+				continue;
+			}
+			if (!(0,_ssh_sudo_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .isSudoPasswordRequired */ .ek)(error))
+				throw error;
+			sudoPassword = await askSudoPassword(dialog);
+			if (sudoPassword === '')
+				throw error;
+			keepSecret(sudoPassword);
+			sudoLogins = (0,_ssh_sudo_password_js__WEBPACK_IMPORTED_MODULE_7__/* .createSudoLogins */ .o)(sudoPassword);
+		}
+	}
 };
 const askSudoPassword = (dialog) => (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
-    text: 'Password for sudo on the hosts (it is not stored)',
-    kind: 'secret',
-    suggested: '',
-    check: () => undefined,
+	text: 'Password for sudo on the hosts (it is not stored)',
+	kind: 'secret',
+	suggested: '',
+	check: () => undefined,
 });
 const unknownKeysIn = (error) => (0,_ssh_failure_kinds_js__WEBPACK_IMPORTED_MODULE_8__/* .troublesIn */ .m3)(error).flatMap((trouble) => trouble.kind === 'host-key' && trouble.verdict.kind === 'unknown' ? [trouble] : []);
 const SHOW_FINGERPRINTS = (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `cat /etc/ssh/ssh_host_*_key.pub | ssh-keygen -lf -`;
 const confirmKeys = async (keys, dialog) => {
-    dialog.print('These host keys are not known yet:');
-    for (const { line, key } of keys)
-        dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`);
-    dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
-    if (dialog.prompt === undefined) {
-        dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-            what: 'host keys cannot be confirmed without a terminal',
-            next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
-        });
-    }
-    const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
-        text: 'Do all of them match? (yes/no)',
-        suggested: '',
-        check: (text) => {
-            if (!/^(?:y|yes|no?)$/i.test(text))
-                throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
-        },
-    });
-    if (!/^y/i.test(answer))
-        throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-            what: 'the host keys were not confirmed',
-            next: 'check the addresses, and find out who answers there',
-        });
+	dialog.print('These host keys are not known yet:');
+	for (const { line, key } of keys)
+		dialog.print(`  ${line.split(' ')[0]}  ${key.type}  ${key.fingerprint}`);
+	dialog.print(`Compare them with what this prints on each host's own console:\n  ${SHOW_FINGERPRINTS}`);
+	if (dialog.prompt === undefined) {
+		dialog.print(['Their lines for known_hosts:', ...keys.map(({ line }) => line)].join('\n'));
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+			what: 'host keys cannot be confirmed without a terminal',
+			next: 'if the fingerprints match, add the lines above to a file, and pass it as --ssh-known-hosts @FILE',
+		});
+	}
+	const answer = await (0,_dialog_js__WEBPACK_IMPORTED_MODULE_9__/* .askQuestion */ .e$)(dialog, {
+		text: 'Do all of them match? (yes/no)',
+		suggested: '',
+		check: (text) => {
+			if (!/^(?:y|yes|no?)$/i.test(text))
+				throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: 'type yes or no' });
+		},
+	});
+	if (!/^y/i.test(answer))
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+			what: 'the host keys were not confirmed',
+			next: 'check the addresses, and find out who answers there',
+		});
 };
 const knownHostsFor = (targets, knownHosts) => {
-    const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
-    const lines = targets.flatMap(({ host, port }) => {
-        const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, 22)));
-        return listed
-            .filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
-            .map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
-    });
-    return [...new Set(lines)].join('');
+	const { entries } = (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .parseKnownHosts */ .uJ)(knownHosts);
+	const lines = targets.flatMap(({ host, port }) => {
+		const listed = entries.filter(({ matches }) => matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, port)) || matches((0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsName */ .on)(host, 22)));
+		return listed
+			.filter(({ blob }) => (0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .checkHostKey */ .Ex)(listed, host, port, blob).kind === 'known')
+			.map(({ blob }) => `${(0,_ssh_known_hosts_js__WEBPACK_IMPORTED_MODULE_4__/* .knownHostsLine */ .TZ)(host, port, blob)}\n`);
+	});
+	return [...new Set(lines)].join('');
 };
 
 
@@ -2030,17 +2030,17 @@ const knownHostsFor = (targets, knownHosts) => {
 const VALID_DAYS = 3650;
 const CA_KEY_USAGE = 0b0000_0110;
 const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
-    const { publicKey, privateKeyPem } = await (0,_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .generateKey */ .rh)(keyType);
-    const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
-    const { digest, algorithm } = (0,_authority_js__WEBPACK_IMPORTED_MODULE_1__/* .signatureScheme */ .E)(key);
-    const name = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeName */ .aA)([['CN', commonName]]);
-    const inDays = (days) => (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .time */ .kB)(new Date(now.getTime() + days * _issue_js__WEBPACK_IMPORTED_MODULE_4__/* .DAY_MS */ .sO));
-    const extensions = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.basicConstraints), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true))))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.keyUsage), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)(Buffer.from([CA_KEY_USAGE]), 1)))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.subjectKeyIdentifier), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .keyIdentifierOf */ .om)(publicKey))))));
-    const toBeSigned = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(0, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.from([2]))), 
-    // The fixed first octet keeps the serial number positive.
-    (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.concat([Buffer.from([1]), (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(15)])), algorithm(), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(inDays(-1), inDays(VALID_DAYS)), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .decodeDer */ .IY)(publicKey.export({ type: 'spki', format: 'der' })), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(3, extensions));
-    const signed = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(toBeSigned, algorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)((0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.sign)(digest, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(toBeSigned), key)));
-    return { certificatePem: (0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .writePem */ .I6)('CERTIFICATE', (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(signed)), privateKeyPem };
+	const { publicKey, privateKeyPem } = await (0,_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .generateKey */ .rh)(keyType);
+	const key = (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createPrivateKey)(privateKeyPem());
+	const { digest, algorithm } = (0,_authority_js__WEBPACK_IMPORTED_MODULE_1__/* .signatureScheme */ .E)(key);
+	const name = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeName */ .aA)([['CN', commonName]]);
+	const inDays = (days) => (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .time */ .kB)(new Date(now.getTime() + days * _issue_js__WEBPACK_IMPORTED_MODULE_4__/* .DAY_MS */ .sO));
+	const extensions = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.basicConstraints), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true))))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.keyUsage), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .boolean */ .zM)(true), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)(Buffer.from([CA_KEY_USAGE]), 1)))), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .oid */ .jq)(_der_js__WEBPACK_IMPORTED_MODULE_3__/* .EXTENSION */ .Ys.subjectKeyIdentifier), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .octets */ .tu)((0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .keyIdentifierOf */ .om)(publicKey))))));
+	const toBeSigned = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)((0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(0, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.from([2]))), 
+	// The fixed first octet keeps the serial number positive.
+	(0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .derInteger */ .i5)(Buffer.concat([Buffer.from([1]), (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.randomBytes)(15)])), algorithm(), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(inDays(-1), inDays(VALID_DAYS)), name, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .decodeDer */ .IY)(publicKey.export({ type: 'spki', format: 'der' })), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .explicit */ .pc)(3, extensions));
+	const signed = (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .sequence */ .K2)(toBeSigned, algorithm(), (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .bits */ .Lz)((0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.sign)(digest, (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(toBeSigned), key)));
+	return { certificatePem: (0,_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .writePem */ .I6)('CERTIFICATE', (0,_der_js__WEBPACK_IMPORTED_MODULE_3__/* .encodeDer */ .qH)(signed)), privateKeyPem };
 };
 
 
@@ -2048,4 +2048,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -36,148 +36,148 @@ const ATTEMPTS = 3;
 const FIRST_BACKOFF_MS = 1000;
 const MAX_WAIT_MS = 60_000;
 class ApiFailure extends _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR {
-    status;
-    retryAfterMs;
-    constructor(why, 
-    status = 0, 
-    retryAfterMs) {
-        super({ what: 'an API request failed', why });
-        this.status = status;
-        this.retryAfterMs = retryAfterMs;
-    }
-    get isDenied() {
-        return this.retryAfterMs === undefined && [403, 404, 410].includes(this.status);
-    }
+	status;
+	retryAfterMs;
+	constructor(why, 
+	status = 0, 
+	retryAfterMs) {
+		super({ what: 'an API request failed', why });
+		this.status = status;
+		this.retryAfterMs = retryAfterMs;
+	}
+	get isDenied() {
+		return this.retryAfterMs === undefined && [403, 404, 410].includes(this.status);
+	}
 }
 const openApi = (settings) => {
-    const base = new URL(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .withoutTail */ .fj)(settings.url, /\//)}/`);
-    const isGitea = base.pathname.endsWith('/api/v1/');
-    const call = async (method, path, body) => {
-        const url = new URL(path, base);
-        const label = `${method} ${url.origin}${url.pathname}`;
-        const reply = await sendWithinServer(settings, method, url, body).catch((error) => {
-            settings.signal?.throwIfAborted();
-            throw new ApiFailure(`${label}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .visibleLine */ .P8)((0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error))}`, 0, 0);
-        });
-        return { data: parseReply(label, reply), link: String(reply.headers['link'] ?? '') };
-    };
-    return {
-        isGitea,
-        request: async (method, path, body) => (await call(method, path, body)).data,
-        list: async (path, query = {}) => {
-            const items = new Map();
-            for (let page = 1; page <= MAX_PAGES; page++) {
-                const paging = { [isGitea ? 'limit' : 'per_page']: String(PAGE_SIZE), page: String(page) };
-                const search = new URLSearchParams({ ...query, ...paging }).toString();
-                // Gitea has null for some empty lists.
-                const { data, link } = await call('GET', `${path}?${search}`);
-                if (data !== null && !Array.isArray(data))
-                    throw new ApiFailure(`${path} is not a list`);
-                const known = items.size;
-                for (const item of (data ?? []))
-                    items.set(item.id, item);
-                // Some of Gitea's lists have no Link header, and others ignore the page number.
-                if (isGitea ? items.size === known : !link.includes('rel="next"'))
-                    return [...items.values()];
-            }
-            throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
-        },
-    };
+	const base = new URL(`${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .withoutTail */ .fj)(settings.url, /\//)}/`);
+	const isGitea = base.pathname.endsWith('/api/v1/');
+	const call = async (method, path, body) => {
+		const url = new URL(path, base);
+		const label = `${method} ${url.origin}${url.pathname}`;
+		const reply = await sendWithinServer(settings, method, url, body).catch((error) => {
+			settings.signal?.throwIfAborted();
+			throw new ApiFailure(`${label}: ${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .visibleLine */ .P8)((0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error))}`, 0, 0);
+		});
+		return { data: parseReply(label, reply), link: String(reply.headers['link'] ?? '') };
+	};
+	return {
+		isGitea,
+		request: async (method, path, body) => (await call(method, path, body)).data,
+		list: async (path, query = {}) => {
+			const items = new Map();
+			for (let page = 1; page <= MAX_PAGES; page++) {
+				const paging = { [isGitea ? 'limit' : 'per_page']: String(PAGE_SIZE), page: String(page) };
+				const search = new URLSearchParams({ ...query, ...paging }).toString();
+				// Gitea has null for some empty lists.
+				const { data, link } = await call('GET', `${path}?${search}`);
+				if (data !== null && !Array.isArray(data))
+					throw new ApiFailure(`${path} is not a list`);
+				const known = items.size;
+				for (const item of (data ?? []))
+					items.set(item.id, item);
+				// Some of Gitea's lists have no Link header, and others ignore the page number.
+				if (isGitea ? items.size === known : !link.includes('rel="next"'))
+					return [...items.values()];
+			}
+			throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
+		},
+	};
 };
 const sendWithinServer = async ({ token, signal }, method, first, body) => {
-    const client = new _actions_http_client__WEBPACK_IMPORTED_MODULE_1__.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
-    const headers = {
-        accept: 'application/vnd.github+json',
-        authorization: `Bearer ${token}`,
-        ...(body && { 'content-type': 'application/json' }),
-    };
-    const send = async (url) => {
-        const response = await (0,_runner_proxy_js__WEBPACK_IMPORTED_MODULE_3__/* .withProxyVariables */ .w3)(url, () => client.request(method, url.href, body ? JSON.stringify(body) : null, headers));
-        const { statusCode: status = 0, headers: received } = response.message;
-        return { status, headers: received, text: await (0,node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__.text)(response.message) };
-    };
-    for (let [url, redirects] = [first, 0];; redirects++) {
-        const reply = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .untilAborted */ .Eu)((0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .rejectIfLate */ .fF)(send(url), TIMEOUT_MS), signal);
-        const { location } = reply.headers;
-        if (![301, 302, 307, 308].includes(reply.status) || !location || redirects === MAX_REDIRECTS)
-            return reply;
-        url = new URL(location, url);
-        if (url.origin !== first.origin)
-            return reply;
-    }
+	const client = new _actions_http_client__WEBPACK_IMPORTED_MODULE_1__.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
+	const headers = {
+		accept: 'application/vnd.github+json',
+		authorization: `Bearer ${token}`,
+		...(body && { 'content-type': 'application/json' }),
+	};
+	const send = async (url) => {
+		const response = await (0,_runner_proxy_js__WEBPACK_IMPORTED_MODULE_3__/* .withProxyVariables */ .w3)(url, () => client.request(method, url.href, body ? JSON.stringify(body) : null, headers));
+		const { statusCode: status = 0, headers: received } = response.message;
+		return { status, headers: received, text: await (0,node_stream_consumers__WEBPACK_IMPORTED_MODULE_0__.text)(response.message) };
+	};
+	for (let [url, redirects] = [first, 0];; redirects++) {
+		const reply = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .untilAborted */ .Eu)((0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .rejectIfLate */ .fF)(send(url), TIMEOUT_MS), signal);
+		const { location } = reply.headers;
+		if (![301, 302, 307, 308].includes(reply.status) || !location || redirects === MAX_REDIRECTS)
+			return reply;
+		url = new URL(location, url);
+		if (url.origin !== first.origin)
+			return reply;
+	}
 };
 const parseReply = (label, reply) => {
-    const { status, text } = reply;
-    const answered = `${label} returned ${status}`;
-    if (status >= 400) {
-        const { message } = (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .jsonFields */ .yX)(text);
-        const detail = typeof message === 'string' && message !== '' ? ` (${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .visibleLine */ .P8)(message)})` : '';
-        const waitMs = rateLimitWaitMs(reply);
-        if (waitMs === undefined)
-            throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
-        throw new ApiFailure(`${answered}: the rate limit ends in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}`, status, waitMs);
-    }
-    if (status >= 300)
-        throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
-    try {
-        return JSON.parse(text);
-    }
-    catch {
-        throw new ApiFailure(`${answered} without JSON`, status);
-    }
+	const { status, text } = reply;
+	const answered = `${label} returned ${status}`;
+	if (status >= 400) {
+		const { message } = (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .jsonFields */ .yX)(text);
+		const detail = typeof message === 'string' && message !== '' ? ` (${(0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .visibleLine */ .P8)(message)})` : '';
+		const waitMs = rateLimitWaitMs(reply);
+		if (waitMs === undefined)
+			throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
+		throw new ApiFailure(`${answered}: the rate limit ends in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}`, status, waitMs);
+	}
+	if (status >= 300)
+		throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
+	try {
+		return JSON.parse(text);
+	}
+	catch {
+		throw new ApiFailure(`${answered} without JSON`, status);
+	}
 };
 const rateLimitWaitMs = ({ status, headers, text }) => {
-    if (status !== 403 && status !== 429)
-        return undefined;
-    const after = Number(headers['retry-after']);
-    if (after >= 0)
-        return after * 1000;
-    const reset = Number(headers['x-ratelimit-reset']);
-    if (headers['x-ratelimit-remaining'] === '0' && reset > 0)
-        return Math.max(0, reset * 1000 - Date.now());
-    return status === 429 || /rate limit/i.test(text) ? MAX_WAIT_MS : undefined;
+	if (status !== 403 && status !== 429)
+		return undefined;
+	const after = Number(headers['retry-after']);
+	if (after >= 0)
+		return after * 1000;
+	const reset = Number(headers['x-ratelimit-reset']);
+	if (headers['x-ratelimit-remaining'] === '0' && reset > 0)
+		return Math.max(0, reset * 1000 - Date.now());
+	return status === 429 || /rate limit/i.test(text) ? MAX_WAIT_MS : undefined;
 };
 const withRetries = async (work, { log, signal }) => {
-    for (let attempt = 1;; attempt++) {
-        try {
-            return await work();
-        }
-        catch (error) {
-            if (!(error instanceof ApiFailure) || attempt === ATTEMPTS)
-                throw error;
-            if (error.retryAfterMs === undefined || error.retryAfterMs > MAX_WAIT_MS)
-                throw error;
-            const waitMs = Math.max(error.retryAfterMs, FIRST_BACKOFF_MS * 2 ** (attempt - 1));
-            log(`${error.facts.why}. Retrying in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}.`);
-            await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .pause */ .v7)(waitMs, signal);
-        }
-    }
+	for (let attempt = 1;; attempt++) {
+		try {
+			return await work();
+		}
+		catch (error) {
+			if (!(error instanceof ApiFailure) || attempt === ATTEMPTS)
+				throw error;
+			if (error.retryAfterMs === undefined || error.retryAfterMs > MAX_WAIT_MS)
+				throw error;
+			const waitMs = Math.max(error.retryAfterMs, FIRST_BACKOFF_MS * 2 ** (attempt - 1));
+			log(`${error.facts.why}. Retrying in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_5__/* .formatDuration */ .a3)(waitMs)}.`);
+			await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .pause */ .v7)(waitMs, signal);
+		}
+	}
 };
 const unlessDenied = (request) => request.catch((error) => {
-    if (error instanceof ApiFailure && error.isDenied)
-        return undefined;
-    throw error;
+	if (error instanceof ApiFailure && error.isDenied)
+		return undefined;
+	throw error;
 });
 const explainApiError = (error, permissions) => {
-    const why = (error instanceof ApiFailure && error.facts.why) || (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error).replace(/\.$/, '');
-    if (!(error instanceof ApiFailure))
-        return { why, next: "check the runner's GITHUB_ variables" };
-    if (error.status === 401)
-        return { why, next: 'check that github-token is valid for this server' };
-    if (error.status === 410)
-        return { why, next: "enable issues in the repository's settings" };
-    if (error.isDenied)
-        return { why, next: `add ${permissions} to the job's permissions` };
-    if (error.status < 400)
-        return {
-            why,
-            next: 'check that the runner reaches GITHUB_API_URL; set HTTPS_PROXY for a proxy, and NODE_EXTRA_CA_CERTS for a private CA',
-        };
-    const isTemporary = error.retryAfterMs !== undefined;
-    return {
-        why,
-        next: isTemporary ? 'run the workflow again later' : 'fix the problem that the server reports',
-    };
+	const why = (error instanceof ApiFailure && error.facts.why) || (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error).replace(/\.$/, '');
+	if (!(error instanceof ApiFailure))
+		return { why, next: "check the runner's GITHUB_ variables" };
+	if (error.status === 401)
+		return { why, next: 'check that github-token is valid for this server' };
+	if (error.status === 410)
+		return { why, next: "enable issues in the repository's settings" };
+	if (error.isDenied)
+		return { why, next: `add ${permissions} to the job's permissions` };
+	if (error.status < 400)
+		return {
+			why,
+			next: 'check that the runner reaches GITHUB_API_URL; set HTTPS_PROXY for a proxy, and NODE_EXTRA_CA_CERTS for a private CA',
+		};
+	const isTemporary = error.retryAfterMs !== undefined;
+	return {
+		why,
+		next: isTemporary ? 'run the workflow again later' : 'fix the problem that the server reports',
+	};
 };
 
 
@@ -205,36 +205,36 @@ var src_text = __webpack_require__(48992);
 
 const lastPusher = (repository, pull) => (0,forge_api/* unlessDenied */.qi)((repository.api.isGitea ? pusherInTimeline : pusherInActivity)(repository, pull));
 const pusherInActivity = async ({ api, path }, { head }) => {
-    const query = new URLSearchParams({ ref: `refs/heads/${head.ref}`, per_page: '100' }).toString();
-    const newestFirst = await api.request('GET', `${path}/activity?${query}`);
-    // Restoring a deleted branch is a later activity with the same commit.
-    return newestFirst.findLast(({ after }) => after === head.sha)?.actor?.login;
+	const query = new URLSearchParams({ ref: `refs/heads/${head.ref}`, per_page: '100' }).toString();
+	const newestFirst = await api.request('GET', `${path}/activity?${query}`);
+	// Restoring a deleted branch is a later activity with the same commit.
+	return newestFirst.findLast(({ after }) => after === head.sha)?.actor?.login;
 };
 const pusherInTimeline = async ({ api, path }, { number, head }) => {
-    const events = await api.list(`${path}/issues/${number}/timeline`);
-    const push = events.find(({ type, body }) => {
-        const commits = type === 'pull_push' && (0,src_text/* jsonFields */.yX)(body)['commit_ids'];
-        return Array.isArray(commits) && commits.includes(head.sha);
-    });
-    return push?.user?.login;
+	const events = await api.list(`${path}/issues/${number}/timeline`);
+	const push = events.find(({ type, body }) => {
+		const commits = type === 'pull_push' && (0,src_text/* jsonFields */.yX)(body)['commit_ids'];
+		return Array.isArray(commits) && commits.includes(head.sha);
+	});
+	return push?.user?.login;
 };
 const protectionWarning = async (repository, { base, number }, isPusherKnown) => {
-    const { api, path } = repository;
-    const name = base.ref.split('/').map(encodeURIComponent).join('/');
-    const branch = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/branches/${name}`));
-    const rule = api.isGitea ? 'Dismiss stale approvals' : 'Require approval of the most recent reviewable push';
-    const advice = `In the protection of ${base.ref}, require an approval and enable "${rule}".`;
-    if (branch === undefined)
-        return `The protection of ${base.ref} could not be read. ${advice}`;
-    if (!branch.protected || branch.required_approvals === 0)
-        return `The branch ${base.ref} requires no review, so anyone who can push to it can remove expect-plan from the workflow. ${advice}`;
-    if (isPusherKnown || (!api.isGitea && (await requiresLastPushApproval(repository, name))))
-        return undefined;
-    return `The server does not report who last pushed to pull request #${number}, so the reviewer may have approved their own change. ${advice}`;
+	const { api, path } = repository;
+	const name = base.ref.split('/').map(encodeURIComponent).join('/');
+	const branch = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/branches/${name}`));
+	const rule = api.isGitea ? 'Dismiss stale approvals' : 'Require approval of the most recent reviewable push';
+	const advice = `In the protection of ${base.ref}, require an approval and enable "${rule}".`;
+	if (branch === undefined)
+		return `The protection of ${base.ref} could not be read. ${advice}`;
+	if (!branch.protected || branch.required_approvals === 0)
+		return `The branch ${base.ref} requires no review, so anyone who can push to it can remove expect-plan from the workflow. ${advice}`;
+	if (isPusherKnown || (!api.isGitea && (await requiresLastPushApproval(repository, name))))
+		return undefined;
+	return `The server does not report who last pushed to pull request #${number}, so the reviewer may have approved their own change. ${advice}`;
 };
 const requiresLastPushApproval = async ({ api, path }, branch) => {
-    const rules = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/rules/branches/${branch}?per_page=100`));
-    return rules?.some(({ parameters }) => parameters?.require_last_push_approval) === true;
+	const rules = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/rules/branches/${branch}?per_page=100`));
+	return rules?.some(({ parameters }) => parameters?.require_last_push_approval) === true;
 };
 
 // EXTERNAL MODULE: ./src/forge/repository.ts
@@ -246,99 +246,99 @@ var forge_repository = __webpack_require__(32983);
 
 
 class NotApproved extends failure/* Failure */.HR {
-    constructor(why, each) {
-        super({ what: 'expect-plan found no approved plan', why, each });
-    }
+	constructor(why, each) {
+		super({ what: 'expect-plan found no approved plan', why, each });
+	}
 }
 const findApproval = async (subject, access) => {
-    const { ci, signal } = access;
-    try {
-        return await (0,forge_api/* withRetries */.LH)(() => verify(subject, access), { log: (line) => ci.info(line), signal });
-    }
-    catch (error) {
-        signal?.throwIfAborted();
-        if (error instanceof NotApproved)
-            return { unmet: error.facts };
-        const explained = (0,forge_api/* explainApiError */.cU)(error, '"pull-requests: read" and "contents: read"');
-        return { unverified: { what: 'expect-plan could not verify the approval', ...explained } };
-    }
+	const { ci, signal } = access;
+	try {
+		return await (0,forge_api/* withRetries */.LH)(() => verify(subject, access), { log: (line) => ci.info(line), signal });
+	}
+	catch (error) {
+		signal?.throwIfAborted();
+		if (error instanceof NotApproved)
+			return { unmet: error.facts };
+		const explained = (0,forge_api/* explainApiError */.cU)(error, '"pull-requests: read" and "contents: read"');
+		return { unverified: { what: 'expect-plan could not verify the approval', ...explained } };
+	}
 };
 const verify = async (subject, access) => {
-    const repository = await (0,forge_repository/* openRepository */.h_)(access);
-    const pull = await findMergedPull(repository, access.env);
-    const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, [subject]);
-    if (comment === undefined)
-        throw new NotApproved(`pull request #${pull.number} has no comment by ${repository.login} with the ${subject}`);
-    const digest = digestOfLastCommit(comment, pull);
-    const pusher = await lastPusher(repository, pull);
-    const reviewer = await findApprover(repository, { pull, comment, pusher });
-    const warning = await protectionWarning(repository, pull, pusher !== undefined);
-    return { digest, reviewer, pull: pull.number, warning };
+	const repository = await (0,forge_repository/* openRepository */.h_)(access);
+	const pull = await findMergedPull(repository, access.env);
+	const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, [subject]);
+	if (comment === undefined)
+		throw new NotApproved(`pull request #${pull.number} has no comment by ${repository.login} with the ${subject}`);
+	const digest = digestOfLastCommit(comment, pull);
+	const pusher = await lastPusher(repository, pull);
+	const reviewer = await findApprover(repository, { pull, comment, pusher });
+	const warning = await protectionWarning(repository, pull, pusher !== undefined);
+	return { digest, reviewer, pull: pull.number, warning };
 };
 const approval_short = (commit) => commit.slice(0, 7);
 const findMergedPull = async ({ api, path }, env) => {
-    const [commit, ref] = [(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF')];
-    // Gitea also answers 404 if the commit has no pull request.
-    const pulls = api.isGitea
-        ? [await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/commits/${commit}/pull`))]
-        : await api.list(`${path}/commits/${commit}/pulls`);
-    // Other branches may have weaker protection.
-    const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref);
-    if (pull !== undefined)
-        return pull;
-    const branch = ref.replace(/^refs\/heads\//, '');
-    throw new NotApproved(`commit ${approval_short(commit)} is not from a pull request that was merged into ${branch}`);
+	const [commit, ref] = [(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF')];
+	// Gitea also answers 404 if the commit has no pull request.
+	const pulls = api.isGitea
+		? [await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/commits/${commit}/pull`))]
+		: await api.list(`${path}/commits/${commit}/pulls`);
+	// Other branches may have weaker protection.
+	const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref);
+	if (pull !== undefined)
+		return pull;
+	const branch = ref.replace(/^refs\/heads\//, '');
+	throw new NotApproved(`commit ${approval_short(commit)} is not from a pull request that was merged into ${branch}`);
 };
 const digestOfLastCommit = (comment, { number, head }) => {
-    const planned = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '');
-    if (planned?.commit !== head.sha)
-        throw new NotApproved(`the plan comment of pull request #${number} is not for its last commit, ${approval_short(head.sha)}`);
-    if (planned.digest === '')
-        throw new NotApproved(`the last plan of pull request #${number} failed`);
-    return planned.digest;
+	const planned = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '');
+	if (planned?.commit !== head.sha)
+		throw new NotApproved(`the plan comment of pull request #${number} is not for its last commit, ${approval_short(head.sha)}`);
+	if (planned.digest === '')
+		throw new NotApproved(`the last plan of pull request #${number} failed`);
+	return planned.digest;
 };
 const DECISIONS = ['APPROVED', 'DISMISSED', 'CHANGES_REQUESTED', 'REQUEST_CHANGES'];
 const findApprover = async (repository, reviewed) => {
-    const { number } = reviewed.pull;
-    const reviews = await repository.api.list(`${repository.path}/pulls/${number}/reviews`);
-    const latest = new Map(reviews.flatMap((review) => review.user && DECISIONS.includes(review.state) ? [[review.user.login, review]] : []));
-    const objections = [];
-    for (const [login, review] of latest) {
-        const objection = objectionTo(review, reviewed, repository.login) ??
-            ((await canWrite(repository, login, review)) ? undefined : 'has no write access');
-        if (objection === undefined)
-            return login;
-        objections.push(`${login} ${objection}`);
-    }
-    throw objections.length === 0
-        ? new NotApproved(`nobody approved pull request #${number}`)
-        : new NotApproved(`no review of pull request #${number} counts as an approval`, objections);
+	const { number } = reviewed.pull;
+	const reviews = await repository.api.list(`${repository.path}/pulls/${number}/reviews`);
+	const latest = new Map(reviews.flatMap((review) => review.user && DECISIONS.includes(review.state) ? [[review.user.login, review]] : []));
+	const objections = [];
+	for (const [login, review] of latest) {
+		const objection = objectionTo(review, reviewed, repository.login) ??
+			((await canWrite(repository, login, review)) ? undefined : 'has no write access');
+		if (objection === undefined)
+			return login;
+		objections.push(`${login} ${objection}`);
+	}
+	throw objections.length === 0
+		? new NotApproved(`nobody approved pull request #${number}`)
+		: new NotApproved(`no review of pull request #${number} counts as an approval`, objections);
 };
 const objectionTo = (review, { pull, comment, pusher }, own) => {
-    const { user, state } = review;
-    if (state === 'DISMISSED' || review.dismissed)
-        return 'submitted a review that was dismissed';
-    if (state !== 'APPROVED')
-        return 'requested changes';
-    if (user?.login === pull.user?.login)
-        return 'is the author of the pull request';
-    if (user?.login === pusher)
-        return 'pushed the last commit';
-    if (user?.login === own)
-        return 'is the account that posts the plan';
-    if (user?.type === 'Bot')
-        return 'is a bot';
-    if (review.commit_id !== pull.head.sha)
-        return 'approved an earlier commit';
-    // A re-run or an edit changes the comment. Times have whole seconds, so an equal time proves no order.
-    const isLater = Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
-    return isLater ? undefined : 'approved before the plan comment was last changed';
+	const { user, state } = review;
+	if (state === 'DISMISSED' || review.dismissed)
+		return 'submitted a review that was dismissed';
+	if (state !== 'APPROVED')
+		return 'requested changes';
+	if (user?.login === pull.user?.login)
+		return 'is the author of the pull request';
+	if (user?.login === pusher)
+		return 'pushed the last commit';
+	if (user?.login === own)
+		return 'is the account that posts the plan';
+	if (user?.type === 'Bot')
+		return 'is a bot';
+	if (review.commit_id !== pull.head.sha)
+		return 'approved an earlier commit';
+	// A re-run or an edit changes the comment. Times have whole seconds, so an equal time proves no order.
+	const isLater = Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
+	return isLater ? undefined : 'approved before the plan comment was last changed';
 };
 const canWrite = async ({ api, path }, login, review) => {
-    if (api.isGitea)
-        return review.official === true;
-    const { permission } = await api.request('GET', `${path}/collaborators/${encodeURIComponent(login)}/permission`);
-    return permission === 'admin' || permission === 'write';
+	if (api.isGitea)
+		return review.official === true;
+	const { permission } = await api.request('GET', `${path}/collaborators/${encodeURIComponent(login)}/permission`);
+	return permission === 'admin' || permission === 'write';
 };
 
 
@@ -365,93 +365,93 @@ const canWrite = async ({ api, path }, login, review) => {
 
 
 const KINDS = {
-    comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
-    issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
+	comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
+	issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
 };
 const notify = async (notification, access) => {
-    const { ci, signal } = access;
-    const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
-    try {
-        await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .withRetries */ .LH)(send, { log: (line) => ci.info(line), signal });
-    }
-    catch (error) {
-        if (signal?.aborted)
-            return false;
-        const { what, permissions } = KINDS[notification.kind];
-        const { why, next } = (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .explainApiError */ .cU)(error, permissions);
-        ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
-    }
-    return true;
+	const { ci, signal } = access;
+	const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
+	try {
+		await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .withRetries */ .LH)(send, { log: (line) => ci.info(line), signal });
+	}
+	catch (error) {
+		if (signal?.aborted)
+			return false;
+		const { what, permissions } = KINDS[notification.kind];
+		const { why, next } = (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .explainApiError */ .cU)(error, permissions);
+		ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
+	}
+	return true;
 };
 const runUrl = async ({ api }, env) => {
-    const server = api.isGitea
-        ? await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('GET', 'version'))
-        : undefined;
-    return (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_4__/* .githubRunUrl */ .G)(env, server?.version);
+	const server = api.isGitea
+		? await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('GET', 'version'))
+		: undefined;
+	return (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_4__/* .githubRunUrl */ .G)(env, server?.version);
 };
 const pullRequestOfEvent = async (env) => {
-    const event = (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .jsonFields */ .yX)(await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readFile)((0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .requireVariable */ .q_)(env, 'GITHUB_EVENT_PATH'), 'utf8'));
-    const { number, head } = (event['pull_request'] ?? {});
-    return number && head?.sha ? { number, commit: head.sha } : undefined;
+	const event = (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .jsonFields */ .yX)(await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readFile)((0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .requireVariable */ .q_)(env, 'GITHUB_EVENT_PATH'), 'utf8'));
+	const { number, head } = (event['pull_request'] ?? {});
+	return number && head?.sha ? { number, commit: head.sha } : undefined;
 };
 const updateComment = async (notification, access) => {
-    const { cluster, subjects, digest, markdown } = notification;
-    const { ci, env } = access;
-    const pull = await pullRequestOfEvent(env);
-    if (pull === undefined)
-        return ci.warning('No plan comment was posted, because no pull request started this run.');
-    const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .openRepository */ .h_)(access);
-    const { api, path } = repository;
-    const body = [
-        (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_2__/* .planMarker */ .YH)(subjects[0], { commit: pull.commit, digest }),
-        `Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
-        markdown,
-    ].join('\n\n');
-    const existing = await (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlanComment */ .iv)(repository, pull.number, subjects);
-    const comment = existing
-        ? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
-        : await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
-    ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
+	const { cluster, subjects, digest, markdown } = notification;
+	const { ci, env } = access;
+	const pull = await pullRequestOfEvent(env);
+	if (pull === undefined)
+		return ci.warning('No plan comment was posted, because no pull request started this run.');
+	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .openRepository */ .h_)(access);
+	const { api, path } = repository;
+	const body = [
+		(0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_2__/* .planMarker */ .YH)(subjects[0], { commit: pull.commit, digest }),
+		`Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
+		markdown,
+	].join('\n\n');
+	const existing = await (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlanComment */ .iv)(repository, pull.number, subjects);
+	const comment = existing
+		? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
+		: await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
+	ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
 };
 const findOpenIssues = async (repository, subjects) => {
-    const { api, path, login } = repository;
-    // Gitea cannot filter by the account of its workflows.
-    const filter = api.isGitea ? { type: 'issues' } : { creator: login };
-    const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
-    return (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .ownPosts */ .Iq)(repository, open, subjects).filter((issue) => !issue.pull_request);
+	const { api, path, login } = repository;
+	// Gitea cannot filter by the account of its workflows.
+	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
+	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
+	return (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .ownPosts */ .Iq)(repository, open, subjects).filter((issue) => !issue.pull_request);
 };
 const updateIssue = async ({ subjects, problem }, access) => {
-    const { ci, env } = access;
-    const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .openRepository */ .h_)(access);
-    const { api, path } = repository;
-    const commentAndEdit = async ({ number }, body, edit) => {
-        await api.request('POST', `${path}/issues/${number}/comments`, { body });
-        await api.request('PATCH', `${path}/issues/${number}`, edit);
-    };
-    const issues = await findOpenIssues(repository, subjects);
-    if (problem === undefined) {
-        for (const issue of issues) {
-            const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
-            await commentAndEdit(issue, recovered, { state: 'closed' });
-            ci.info(`Closed the issue: ${issue.html_url}`);
-        }
-        return;
-    }
-    const marker = `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .markerOf */ .we)(subjects[0])} ${problem.fingerprint} -->`;
-    const oldest = issues.at(-1);
-    if (oldest?.body?.startsWith(marker))
-        return ci.info(`The issue already reports this: ${oldest.html_url}`);
-    const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
-    const body = [marker, lead, problem.markdown].join('\n\n');
-    if (oldest) {
-        await commentAndEdit(oldest, body, { body });
-        return ci.info(`Updated the issue: ${oldest.html_url}`);
-    }
-    const issue = await api.request('POST', `${path}/issues`, {
-        title: `etcd ${subjects[0]} failed`,
-        body,
-    });
-    ci.info(`Opened an issue: ${issue.html_url}`);
+	const { ci, env } = access;
+	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .openRepository */ .h_)(access);
+	const { api, path } = repository;
+	const commentAndEdit = async ({ number }, body, edit) => {
+		await api.request('POST', `${path}/issues/${number}/comments`, { body });
+		await api.request('PATCH', `${path}/issues/${number}`, edit);
+	};
+	const issues = await findOpenIssues(repository, subjects);
+	if (problem === undefined) {
+		for (const issue of issues) {
+			const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
+			await commentAndEdit(issue, recovered, { state: 'closed' });
+			ci.info(`Closed the issue: ${issue.html_url}`);
+		}
+		return;
+	}
+	const marker = `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .markerOf */ .we)(subjects[0])} ${problem.fingerprint} -->`;
+	const oldest = issues.at(-1);
+	if (oldest?.body?.startsWith(marker))
+		return ci.info(`The issue already reports this: ${oldest.html_url}`);
+	const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
+	const body = [marker, lead, problem.markdown].join('\n\n');
+	if (oldest) {
+		await commentAndEdit(oldest, body, { body });
+		return ci.info(`Updated the issue: ${oldest.html_url}`);
+	}
+	const issue = await api.request('POST', `${path}/issues`, {
+		title: `etcd ${subjects[0]} failed`,
+		body,
+	});
+	ci.info(`Opened an issue: ${issue.html_url}`);
 };
 
 
@@ -469,12 +469,12 @@ const updateIssue = async ({ subjects, problem }, access) => {
 
 const planMarker = (subject, { commit, digest }) => `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_0__/* .markerOf */ .we)(subject)} ${commit} ${digest} -->`;
 const parsePlanMarker = (body) => {
-    const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
-    return commit === undefined ? undefined : { commit, digest };
+	const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
+	return commit === undefined ? undefined : { commit, digest };
 };
 const findPlanComment = async (repository, pull, subjects) => {
-    const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
-    return (0,_repository_js__WEBPACK_IMPORTED_MODULE_0__/* .ownPosts */ .Iq)(repository, comments, subjects).at(-1);
+	const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
+	return (0,_repository_js__WEBPACK_IMPORTED_MODULE_0__/* .ownPosts */ .Iq)(repository, comments, subjects).at(-1);
 };
 
 
@@ -492,26 +492,26 @@ const findPlanComment = async (repository, pull, subjects) => {
 /* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64483);
 
 const requireVariable = (env, name) => {
-    const value = env[name];
-    if (!value)
-        throw new Error(`the runner did not set ${name}`);
-    return value;
+	const value = env[name];
+	if (!value)
+		throw new Error(`the runner did not set ${name}`);
+	return value;
 };
 const openRepository = async ({ env, token, signal }) => {
-    const url = requireVariable(env, 'GITHUB_API_URL');
-    const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
-    const api = (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .openApi */ .Nd)({ url, token, signal });
-    return { api, path, login: await ownLogin(api, url, env) };
+	const url = requireVariable(env, 'GITHUB_API_URL');
+	const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
+	const api = (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .openApi */ .Nd)({ url, token, signal });
+	return { api, path, login: await ownLogin(api, url, env) };
 };
 const ownLogin = async (api, url, env) => {
-    const user = await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('GET', 'user'));
-    if (user !== undefined)
-        return user.login;
-    if (api.isGitea)
-        return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
-    const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
-    const reply = await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('POST', graphql, { query: '{ viewer { login } }' }));
-    return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
+	const user = await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('GET', 'user'));
+	if (user !== undefined)
+		return user.login;
+	if (api.isGitea)
+		return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
+	const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
+	const reply = await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('POST', graphql, { query: '{ viewer { login } }' }));
+	return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
 };
 const markerOf = (subject) => `<!-- etcd ${subject}:`;
 const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))));
@@ -526,9 +526,9 @@ const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) =
 /* harmony export */   k: function() { return /* binding */ ProxyAgent; }
 /* harmony export */ });
 class ProxyAgent {
-    constructor() {
-        throw new Error('undici is not in this bundle');
-    }
+	constructor() {
+		throw new Error('undici is not in this bundle');
+	}
 }
 
 
@@ -536,4 +536,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

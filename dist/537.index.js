@@ -39,47 +39,47 @@ var publish = __webpack_require__(59834);
 ;// CONCATENATED MODULE: ./src/report/compare-plans.ts
 
 const WORDING = [
-    'summary',
-    'reason',
-    'note',
-    'notes',
-    'warnings',
-    'clientEffects',
-    'openEnd',
-    'problem',
-    'next',
-    'what',
-    'detail',
+	'summary',
+	'reason',
+	'note',
+	'notes',
+	'warnings',
+	'clientEffects',
+	'openEnd',
+	'problem',
+	'next',
+	'what',
+	'detail',
 ];
 const DERIVED = ['diff', 'anew', 'restartsNext'];
 const EMPTY_FIELDS = { files: [], later: [] };
 const comparePlans = (reported, replayed) => {
-    const differences = [];
-    const unreported = new Set();
-    const compare = (was, is, path) => {
-        if (!(0,publish/* isObjectOrArray */.Ev)(was) || !(0,publish/* isObjectOrArray */.Ev)(is) || Array.isArray(was) !== Array.isArray(is)) {
-            if (was !== is)
-                differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`);
-            return;
-        }
-        for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
-            if (Array.isArray(was) || name in was)
-                compare(was[name], is[name], `${path}.${name}`);
-            else
-                unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`);
-        }
-    };
-    compare(substanceOf({ ...EMPTY_FIELDS, ...reported }), substanceOf({ ...EMPTY_FIELDS, ...replayed }), 'plan');
-    return { differences, unreported: [...unreported] };
+	const differences = [];
+	const unreported = new Set();
+	const compare = (was, is, path) => {
+		if (!(0,publish/* isObjectOrArray */.Ev)(was) || !(0,publish/* isObjectOrArray */.Ev)(is) || Array.isArray(was) !== Array.isArray(is)) {
+			if (was !== is)
+				differences.push(`${path}: was ${jsonOrMissing(was)}, is ${jsonOrMissing(is)}`);
+			return;
+		}
+		for (const name of new Set([...Object.keys(was), ...Object.keys(is)])) {
+			if (Array.isArray(was) || name in was)
+				compare(was[name], is[name], `${path}.${name}`);
+			else
+				unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`);
+		}
+	};
+	compare(substanceOf({ ...EMPTY_FIELDS, ...reported }), substanceOf({ ...EMPTY_FIELDS, ...replayed }), 'plan');
+	return { differences, unreported: [...unreported] };
 };
 const substanceOf = (value) => {
-    if (!(0,publish/* isObjectOrArray */.Ev)(value))
-        return value;
-    if (Array.isArray(value))
-        return value.map(substanceOf);
-    return Object.fromEntries(Object.entries(value)
-        .filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
-        .map(([name, inner]) => [name, substanceOf(inner)]));
+	if (!(0,publish/* isObjectOrArray */.Ev)(value))
+		return value;
+	if (Array.isArray(value))
+		return value.map(substanceOf);
+	return Object.fromEntries(Object.entries(value)
+		.filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
+		.map(([name, inner]) => [name, substanceOf(inner)]));
 };
 const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringify(value));
 
@@ -103,69 +103,69 @@ var report_recorded = __webpack_require__(35156);
 
 
 const replay = (text) => {
-    const report = parseReport(text);
-    try {
-        return replanAndCompare(report);
-    }
-    catch (cause) {
-        const what = 'no plan can be made from this report';
-        throw new failure/* Failure */.HR({ what, why: (0,failure/* errorClause */.Y7)(cause), cause });
-    }
+	const report = parseReport(text);
+	try {
+		return replanAndCompare(report);
+	}
+	catch (cause) {
+		const what = 'no plan can be made from this report';
+		throw new failure/* Failure */.HR({ what, why: (0,failure/* errorClause */.Y7)(cause), cause });
+	}
 };
 const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
-    const facts = (0,report_recorded/* factsOf */.x)(recorded);
-    const { now, hides } = facts;
-    const [asked, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
-    const made = (0,make_plan/* planRun */.nY)(asked, observed, { now: new Date(now) });
-    // An approved run may have deleted less than it could.
-    const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined;
-    const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? made.plan, asked, observed));
-    const again = (0,steps_digest/* planDigest */.Gb)(made.plan, made.target, { asked, hosts: observed.hosts });
-    const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
-    const same = differences.length === 0;
-    return {
-        same,
-        lines: [
-            ...(0,lines/* planLines */.HN)(shown, asked),
-            ...(same
-                ? ['The plan is the same as in the report.']
-                : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
-            ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-            ...(approved || again === (digest ?? '')
-                ? []
-                : [
-                    `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
-                ]),
-            ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
-        ],
-    };
+	const facts = (0,report_recorded/* factsOf */.x)(recorded);
+	const { now, hides } = facts;
+	const [asked, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
+	const made = (0,make_plan/* planRun */.nY)(asked, observed, { now: new Date(now) });
+	// An approved run may have deleted less than it could.
+	const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined;
+	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? made.plan, asked, observed));
+	const again = (0,steps_digest/* planDigest */.Gb)(made.plan, made.target, { asked, hosts: observed.hosts });
+	const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
+	const same = differences.length === 0;
+	return {
+		same,
+		lines: [
+			...(0,lines/* planLines */.HN)(shown, asked),
+			...(same
+				? ['The plan is the same as in the report.']
+				: ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
+			...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
+			...(approved || again === (digest ?? '')
+				? []
+				: [
+					`The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
+				]),
+			...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
+		],
+	};
 };
 const limitedByDigest = (digest, { plan, target }, asked, observed) => {
-    if (plan.kind === 'blocked')
-        return undefined;
-    const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, asked, observed);
-    return deletions && (0,steps_deletions/* limitedTo */.sp)(plan, deletions);
+	if (plan.kind === 'blocked')
+		return undefined;
+	const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, asked, observed);
+	return deletions && (0,steps_deletions/* limitedTo */.sp)(plan, deletions);
 };
 const parseReport = (text) => {
-    let report;
-    try {
-        report = (JSON.parse(text.trim()) ?? {});
-    }
-    catch (cause) {
-        throw new failure/* Failure */.HR({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause });
-    }
-    if (report.schema !== json/* REPORT_SCHEMA */.DC) {
-        const why = report.schema === undefined ? 'it has no schema field' : `its schema is ${String(report.schema)}`;
-        throw new failure/* Failure */.HR({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT });
-    }
-    if (!report.recorded || !report.plan) {
-        throw new failure/* Failure */.HR({
-            what: 'there is nothing to replay',
-            why: 'the run of this report made no plan, or an older release wrote it',
-            next: GIVE_A_REPORT,
-        });
-    }
-    return report;
+	let report;
+	try {
+		report = (JSON.parse(text.trim()) ?? {});
+	}
+	catch (cause) {
+		throw new failure/* Failure */.HR({ what: 'this is not a report', why: 'it is not JSON', next: GIVE_A_REPORT, cause });
+	}
+	if (report.schema !== json/* REPORT_SCHEMA */.DC) {
+		const why = report.schema === undefined ? 'it has no schema field' : `its schema is ${String(report.schema)}`;
+		throw new failure/* Failure */.HR({ what: 'this report cannot be replayed', why, next: GIVE_A_REPORT });
+	}
+	if (!report.recorded || !report.plan) {
+		throw new failure/* Failure */.HR({
+			what: 'there is nothing to replay',
+			why: 'the run of this report made no plan, or an older release wrote it',
+			next: GIVE_A_REPORT,
+		});
+	}
+	return report;
 };
 const GIVE_A_REPORT = 'give the JSON report of a deploy or plan (output report)';
 
@@ -181,34 +181,34 @@ var src_text = __webpack_require__(48992);
 const DIFFERS = 1;
 const NO_REPORT = 2;
 const replayFile = (path) => {
-    try {
-        const { lines, same } = replay(readReport(path));
-        for (const line of lines)
-            process.stdout.write(`${(0,src_text/* visible */.RK)(line)}\n`);
-        return same ? 0 : DIFFERS;
-    }
-    catch (error) {
-        process.stderr.write(`Error: ${(0,src_text/* inert */.tJ)((0,error_layout/* layOutError */.B)(error, (text) => text))}\n`);
-        return NO_REPORT;
-    }
+	try {
+		const { lines, same } = replay(readReport(path));
+		for (const line of lines)
+			process.stdout.write(`${(0,src_text/* visible */.RK)(line)}\n`);
+		return same ? 0 : DIFFERS;
+	}
+	catch (error) {
+		process.stderr.write(`Error: ${(0,src_text/* inert */.tJ)((0,error_layout/* layOutError */.B)(error, (text) => text))}\n`);
+		return NO_REPORT;
+	}
 };
 const readReport = (path) => {
-    if (path === undefined) {
-        throw new failure/* Failure */.HR({
-            what: 'there is no report to replay',
-            next: 'run etcd-deploy replay REPORT, with the JSON report of a run',
-        });
-    }
-    try {
-        return (0,source/* decodeUtf8OrUtf16 */.jt)((0,external_node_fs_.readFileSync)(path));
-    }
-    catch (cause) {
-        throw new failure/* Failure */.HR({
-            what: `cannot read ${path}`,
-            why: cause instanceof Error ? cause.message : undefined,
-            cause,
-        });
-    }
+	if (path === undefined) {
+		throw new failure/* Failure */.HR({
+			what: 'there is no report to replay',
+			next: 'run etcd-deploy replay REPORT, with the JSON report of a run',
+		});
+	}
+	try {
+		return (0,source/* decodeUtf8OrUtf16 */.jt)((0,external_node_fs_.readFileSync)(path));
+	}
+	catch (cause) {
+		throw new failure/* Failure */.HR({
+			what: `cannot read ${path}`,
+			why: cause instanceof Error ? cause.message : undefined,
+			cause,
+		});
+	}
 };
 
 
@@ -277,75 +277,75 @@ var credentials = __webpack_require__(82759);
 
 
 const requireDeployToPass = async (run, observed, plan) => {
-    requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(plan));
-    const { missingKeyWarning } = run.inputs;
-    if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
-        run.ci.warning(missingKeyWarning);
-    mustBeWithoutAlarms(observed, plan);
-    if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
-        for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
-            run.ci.warning(warning);
-    await checkReleases(run, plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
+	requireCaInputs(run, observed, (0,plan_plan/* allStages */.Dk)(plan));
+	const { missingKeyWarning } = run.inputs;
+	if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
+		run.ci.warning(missingKeyWarning);
+	mustBeWithoutAlarms(observed, plan);
+	if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
+		for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
+			run.ci.warning(warning);
+	await checkReleases(run, plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
 };
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
 const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
-    if ((0,stage/* membersIn */.Jp)(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0)
-        return;
-    const findings = (0,alarms/* alarmFindings */.u)(cluster);
-    if (findings.length === 0)
-        return;
-    throw new failure/* Failure */.HR({
-        what: 'the cluster is not healthy, and would not be after a deploy',
-        state: 'nothing was changed on any host',
-        next: failure/* FIX_LISTED_PROBLEMS */.LR,
-        each: findings.map(blocked/* describeFinding */.jb),
-        problems: (0,blocked/* findingsAsProblems */.bG)(findings),
-        kinds: (0,failure/* kindsOf */.tG)(findings),
-    });
+	if ((0,stage/* membersIn */.Jp)(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0)
+		return;
+	const findings = (0,alarms/* alarmFindings */.u)(cluster);
+	if (findings.length === 0)
+		return;
+	throw new failure/* Failure */.HR({
+		what: 'the cluster is not healthy, and would not be after a deploy',
+		state: 'nothing was changed on any host',
+		next: failure/* FIX_LISTED_PROBLEMS */.LR,
+		each: findings.map(blocked/* describeFinding */.jb),
+		problems: (0,blocked/* findingsAsProblems */.bG)(findings),
+		kinds: (0,failure/* kindsOf */.tG)(findings),
+	});
 };
 const checkReleases = async (run, plan, { observed, next, state }) => {
-    const archivesIn = (stages) => stages
-        .flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
-        .map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w)(observed, { name: member }).machine }));
-    const fetched = archivesIn(next);
-    const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
-    if (archives.length === 0)
-        return;
-    const materials = (await (0,load_executors/* loadExecutors */.P)()).makeMaterials(run);
-    await run.part('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
-        throw (0,context/* withState */.Q2)(error, state);
-    }));
+	const archivesIn = (stages) => stages
+		.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
+		.map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w)(observed, { name: member }).machine }));
+	const fetched = archivesIn(next);
+	const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
+	if (archives.length === 0)
+		return;
+	const materials = (await (0,load_executors/* loadExecutors */.P)()).makeMaterials(run);
+	await run.part('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
+		throw (0,context/* withState */.Q2)(error, state);
+	}));
 };
 const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
-    const problems = [
-        (0,adopted/* runsWithoutCa */.PZ)(hosts) ? undefined : inputs.missingCa,
-        needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
-    ].filter((problem) => problem !== undefined);
-    if (problems.length === 0)
-        return;
-    if (!progress.changed)
-        progress.hasInvalidInput = true;
-    const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host';
-    throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, state));
+	const problems = [
+		(0,adopted/* runsWithoutCa */.PZ)(hosts) ? undefined : inputs.missingCa,
+		needsSigner(inputs, hosts, stages) ? inputs.missingKey : undefined,
+	].filter((problem) => problem !== undefined);
+	if (problems.length === 0)
+		return;
+	if (!progress.changed)
+		progress.hasInvalidInput = true;
+	const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host';
+	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, state));
 };
 const needsSigner = (inputs, hosts, stages) => {
-    const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
-    return !isTheirs || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* triesCertificates */.i)({ inputs }, stages);
+	const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
+	return !isTheirs || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* triesCertificates */.i)({ inputs }, stages);
 };
 const MAX_ATTEMPTS = 3;
 const progressGuard = () => {
-    const done = new Map();
-    return (stages) => {
-        const essence = (0,digest/* workFingerprint */.Y3)(stages);
-        const times = done.get(essence) ?? 0;
-        if (times === MAX_ATTEMPTS) {
-            throw new failure/* Failure */.HR({
-                what: 'the planned changes were made, but the same changes are still needed',
-                ...(0,failure/* retryAfter */.P9)('check the journals of all members'),
-            });
-        }
-        done.set(essence, times + 1);
-    };
+	const done = new Map();
+	return (stages) => {
+		const essence = (0,digest/* workFingerprint */.Y3)(stages);
+		const times = done.get(essence) ?? 0;
+		if (times === MAX_ATTEMPTS) {
+			throw new failure/* Failure */.HR({
+				what: 'the planned changes were made, but the same changes are still needed',
+				...(0,failure/* retryAfter */.P9)('check the journals of all members'),
+			});
+		}
+		done.set(essence, times + 1);
+	};
 };
 
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
@@ -358,20 +358,20 @@ var abort = __webpack_require__(2343);
 const MAX_OBSERVATIONS = 4;
 const RETRY_MS = 2000;
 const observeUntilSettled = async (observe) => {
-    const first = await observe();
-    const { ci, signal, startedAt: now } = first.run;
-    return retryWhileBlocked(first, ({ run, observed }) => (0,make_plan/* planRun */.nY)(run.inputs.desired, observed, { now }).plan.kind === 'blocked', async () => {
-        ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
-        await (0,abort/* pause */.v7)(RETRY_MS, signal);
-        return observe();
-    });
+	const first = await observe();
+	const { ci, signal, startedAt: now } = first.run;
+	return retryWhileBlocked(first, ({ run, observed }) => (0,make_plan/* planRun */.nY)(run.inputs.desired, observed, { now }).plan.kind === 'blocked', async () => {
+		ci.info('the change of an earlier run is unconfirmed, and the obstacle may be temporary: checking again');
+		await (0,abort/* pause */.v7)(RETRY_MS, signal);
+		return observe();
+	});
 };
 const retryWhileBlocked = async (first, isBlocked, again) => {
-    let last = first;
-    for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(last.observed) && isBlocked(last); attempts++) {
-        last = await again();
-    }
-    return last;
+	let last = first;
+	for (let attempts = 1; attempts < MAX_OBSERVATIONS && anyHostHasUnconfirmedChange(last.observed) && isBlocked(last); attempts++) {
+		last = await again();
+	}
+	return last;
 };
 const anyHostHasUnconfirmedChange = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
 
@@ -403,27 +403,27 @@ var steps = __webpack_require__(14780);
 
 
 const unknownAboutClients = ({ inputs }, observed, plan) => {
-    if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
-        return 'etcd does not report which CA they use';
-    if ((0,steps/* openTlsSteps */.rD)(inputs.desired, observed).includes('close'))
-        return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
-    const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
-    return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
+	if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
+		return 'etcd does not report which CA they use';
+	if ((0,steps/* openTlsSteps */.rD)(inputs.desired, observed).includes('close'))
+		return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
+	const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
+	return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
 };
 const logConnectedClients = async (run, sites, unknown) => {
-    const { desired } = run.inputs;
-    const { members } = desired;
-    const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((seen) => ({ member: site.member, seen, why: 'ss is not installed' }), (error) => ({ member: site.member, seen: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
-    run.ci.info(`Clients connected now (${unknown}):`);
-    for (const { member, seen, why } of replies) {
-        run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`);
-    }
+	const { desired } = run.inputs;
+	const { members } = desired;
+	const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((seen) => ({ member: site.member, seen, why: 'ss is not installed' }), (error) => ({ member: site.member, seen: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
+	run.ci.info(`Clients connected now (${unknown}):`);
+	for (const { member, seen, why } of replies) {
+		run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`);
+	}
 };
 const describeClients = ({ addresses, programs }, members) => {
-    const own = [...members.flatMap(cluster_addresses/* allAddressesOf */.dG), '127.0.0.1', '::1'];
-    const others = addresses.filter((address) => !own.includes(address));
-    const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`);
-    return [...others, ...here].join(', ') || 'only members';
+	const own = [...members.flatMap(cluster_addresses/* allAddressesOf */.dG), '127.0.0.1', '::1'];
+	const others = addresses.filter((address) => !own.includes(address));
+	const here = programs.filter((name) => name !== 'etcd').map((name) => `${name} on its host`);
+	return [...others, ...here].join(', ') || 'only members';
 };
 
 // EXTERNAL MODULE: ./src/run/deploy/decide.ts + 2 modules
@@ -459,60 +459,60 @@ var host_collector = __webpack_require__(49506);
 
 
 const withHistories = async (observed, sites, done) => {
-    const members = memberVersions(observed);
-    const upgraded = members.filter(({ version }) => version === done?.upgrade?.to || members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)));
-    const histories = await Promise.all(upgraded.flatMap(({ member, version }) => sites
-        .filter((site) => site.member === member)
-        .map((site) => (0,start_history/* readMemberHistory */.D)(site, version).catch((error) => ({
-        member,
-        version,
-        unread: (0,failure/* errorClause */.Y7)(error),
-    })))));
-    return histories.length === 0 ? observed : { ...observed, histories };
+	const members = memberVersions(observed);
+	const upgraded = members.filter(({ version }) => version === done?.upgrade?.to || members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)));
+	const histories = await Promise.all(upgraded.flatMap(({ member, version }) => sites
+		.filter((site) => site.member === member)
+		.map((site) => (0,start_history/* readMemberHistory */.D)(site, version).catch((error) => ({
+		member,
+		version,
+		unread: (0,failure/* errorClause */.Y7)(error),
+	})))));
+	return histories.length === 0 ? observed : { ...observed, histories };
 };
 const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
 const showUpgradeEvidence = async (run, sites, observed) => {
-    const { histories } = observed;
-    if (histories === undefined)
-        return;
-    const { desired } = run.inputs;
-    const members = membersAsTheyAre(desired, observed);
-    const once = (0,run_run/* runFor */.PJ)(run, {
-        ...desired,
-        members,
-        operation: 'health',
-        mode: 'do',
-        health: { ...desired.health, timeoutMs: 0 },
-    });
-    const health = await (0,check/* assessHealth */.XH)(once, (0,host_collector/* hostCollector */.k)(once, sites.filter(({ member }) => members.some(({ name }) => name === member)))).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
-    run.signal.throwIfAborted();
-    const evidence = memberVersions(observed).map(({ member, version }) => ({
-        member,
-        version,
-        history: histories.find((history) => history.member === member),
-        ...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
-    }));
-    run.progress.upgradeEvidence = evidence;
-    for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
-        run.ci.info(line);
+	const { histories } = observed;
+	if (histories === undefined)
+		return;
+	const { desired } = run.inputs;
+	const members = membersAsTheyAre(desired, observed);
+	const once = (0,run_run/* runFor */.PJ)(run, {
+		...desired,
+		members,
+		operation: 'health',
+		mode: 'do',
+		health: { ...desired.health, timeoutMs: 0 },
+	});
+	const health = await (0,check/* assessHealth */.XH)(once, (0,host_collector/* hostCollector */.k)(once, sites.filter(({ member }) => members.some(({ name }) => name === member)))).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
+	run.signal.throwIfAborted();
+	const evidence = memberVersions(observed).map(({ member, version }) => ({
+		member,
+		version,
+		history: histories.find((history) => history.member === member),
+		...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
+	}));
+	run.progress.upgradeEvidence = evidence;
+	for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
+		run.ci.info(line);
 };
 const membersAsTheyAre = (desired, { hosts, cluster }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-    const host = hosts.find((candidate) => candidate.member === member.name);
-    const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
-    return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
+	const host = hosts.find((candidate) => candidate.member === member.name);
+	const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
+	return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
 });
 const healthOf = (member, { findings, endpoints }) => {
-    const endpoint = endpoints.find(({ name }) => name === member);
-    if (endpoint === undefined)
-        return { findings: ['not checked: it is not in the member list'] };
-    return {
-        findings: findings
-            // That warning only says that the upgrade is unfinished.
-            .filter(({ kind }) => kind !== 'cluster-version')
-            .filter(({ members }) => members.length === 0 || members.includes(member))
-            .map(finding/* causeWithEvidence */.tw),
-        latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
-    };
+	const endpoint = endpoints.find(({ name }) => name === member);
+	if (endpoint === undefined)
+		return { findings: ['not checked: it is not in the member list'] };
+	return {
+		findings: findings
+			// That warning only says that the upgrade is unfinished.
+			.filter(({ kind }) => kind !== 'cluster-version')
+			.filter(({ members }) => members.length === 0 || members.includes(member))
+			.map(finding/* causeWithEvidence */.tw),
+		latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
+	};
 };
 
 // EXTERNAL MODULE: ./src/cluster/member-sentence.ts
@@ -544,66 +544,66 @@ var report_steps = __webpack_require__(70021);
 
 
 const socketsThatNeedTls = ({ etcd }, member, host) => {
-    const settings = (0,settings_settings/* knownSettings */.Xd)(host) ?? [];
-    const forClients = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls');
-    const isLocal = ({ address }) => (0,cluster_addresses/* isLoopbackAddress */.Ow)(address);
-    const keepsLocal = etcd.localHttpListener || forClients.some((socket) => socket.isPlain && isLocal(socket));
-    const all = [
-        ...(0,in_force/* socketsIn */.GJ)(`${member.clientUrl},${member.peerUrl}`),
-        ...(0,in_force/* socketsOf */.mg)(settings, 'listen-peer-urls'),
-        ...forClients,
-    ].filter((socket) => !(keepsLocal && isLocal(socket) && forClients.some(({ port }) => port === socket.port)));
-    const reachable = all.map(({ address, port }) => ({
-        address: (0,in_force/* isEveryAddress */.SW)(address) ? '127.0.0.1' : address,
-        port,
-    }));
-    return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
+	const settings = (0,settings_settings/* knownSettings */.Xd)(host) ?? [];
+	const forClients = (0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls');
+	const isLocal = ({ address }) => (0,cluster_addresses/* isLoopbackAddress */.Ow)(address);
+	const keepsLocal = etcd.localHttpListener || forClients.some((socket) => socket.isPlain && isLocal(socket));
+	const all = [
+		...(0,in_force/* socketsIn */.GJ)(`${member.clientUrl},${member.peerUrl}`),
+		...(0,in_force/* socketsOf */.mg)(settings, 'listen-peer-urls'),
+		...forClients,
+	].filter((socket) => !(keepsLocal && isLocal(socket) && forClients.some(({ port }) => port === socket.port)));
+	const reachable = all.map(({ address, port }) => ({
+		address: (0,in_force/* isEveryAddress */.SW)(address) ? '127.0.0.1' : address,
+		port,
+	}));
+	return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
 };
 const seePlainHttpEnded = async (site, sockets) => {
-    const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* throughDetours */.O4)(site.detours, address), port }));
-    const answers = await (0,connections/* askWithoutTls */.r)(site, ways);
-    const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
-    return {
-        faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
-        unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
-    };
+	const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* throughDetours */.O4)(site.detours, address), port }));
+	const answers = await (0,connections/* askWithoutTls */.r)(site, ways);
+	const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
+	return {
+		faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
+		unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
+	};
 };
 const seeTlsServed = async (site, { clientUrl }) => {
-    if (!(0,cluster_member/* isPlainUrl */.Aj)(clientUrl))
-        return { faults: [], unchecked: [] };
-    const endpoint = (0,cluster_member/* withScheme */.GV)(clientUrl, 'https');
-    if (!(0,as_member/* canQuery */.Nt)(site))
-        return { faults: [], unchecked: [`whether it serves at ${endpoint}`] };
-    const status = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, ask/* STATUS */.XQ);
-    return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
+	if (!(0,cluster_member/* isPlainUrl */.Aj)(clientUrl))
+		return { faults: [], unchecked: [] };
+	const endpoint = (0,cluster_member/* withScheme */.GV)(clientUrl, 'https');
+	if (!(0,as_member/* canQuery */.Nt)(site))
+		return { faults: [], unchecked: [`whether it serves at ${endpoint}`] };
+	const status = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, ask/* STATUS */.XQ);
+	return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
 };
 const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
-    const { tls } = desired;
-    if (tls === undefined)
-        return;
-    const seen = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
-        name: member.name,
-        ...(await (tls === 'only'
-            ? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w)(observed, member)))
-            : seeTlsServed(site, member))),
-    })));
-    const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`));
-    if (faults.length > 0) {
-        throw new failure/* Failure */.HR({
-            what: `tls: ${tls} is not in effect`,
-            why: faults.join('; '),
-            state: 'every endpoint is healthy',
-            next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',
-            kinds: ['tls-not-in-force'],
-        });
-    }
-    const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,member_sentence/* ofMember */.mB)(name, `could not check ${what}`))));
-    for (const note of notes)
-        ci.info(note);
-    if (notes.length === 0)
-        ci.info(`every member serves TLS${tls === 'only' ? ', and refuses plain HTTP from the network' : ''}`);
-    else if (progress.verdict)
-        progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
+	const { tls } = desired;
+	if (tls === undefined)
+		return;
+	const seen = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
+		name: member.name,
+		...(await (tls === 'only'
+			? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w)(observed, member)))
+			: seeTlsServed(site, member))),
+	})));
+	const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`));
+	if (faults.length > 0) {
+		throw new failure/* Failure */.HR({
+			what: `tls: ${tls} is not in effect`,
+			why: faults.join('; '),
+			state: 'every endpoint is healthy',
+			next: 'compare its URLs and TLS files with systemctl cat of the service and the first lines that etcd logs',
+			kinds: ['tls-not-in-force'],
+		});
+	}
+	const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,member_sentence/* ofMember */.mB)(name, `could not check ${what}`))));
+	for (const note of notes)
+		ci.info(note);
+	if (notes.length === 0)
+		ci.info(`every member serves TLS${tls === 'only' ? ', and refuses plain HTTP from the network' : ''}`);
+	else if (progress.verdict)
+		progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
 };
 
 ;// CONCATENATED MODULE: ./src/run/deploy/step.ts
@@ -622,57 +622,57 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 
 
 const planStep = async (seen, previous) => {
-    const { run, sites } = seen;
-    const { operation, mode } = run.inputs.desired;
-    requireCaInputs(run, seen.observed);
-    if (mode === 'do')
-        await seen.readAhead?.start(run, seen.observed);
-    const observed = operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed;
-    if (mode === 'plan')
-        await showUpgradeEvidence(run, sites, observed);
-    const planned = (0,decide/* planFrom */.MI)(run, observed);
-    const takesSnapshot = planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(planned.plan), 'snapshot').length > 0;
-    if (!takesSnapshot)
-        return { observed, planned };
-    const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
-    return { observed: withSnapshots, planned: (0,decide/* planFrom */.MI)(run, withSnapshots) };
+	const { run, sites } = seen;
+	const { operation, mode } = run.inputs.desired;
+	requireCaInputs(run, seen.observed);
+	if (mode === 'do')
+		await seen.readAhead?.start(run, seen.observed);
+	const observed = operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed;
+	if (mode === 'plan')
+		await showUpgradeEvidence(run, sites, observed);
+	const planned = (0,decide/* planFrom */.MI)(run, observed);
+	const takesSnapshot = planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(planned.plan), 'snapshot').length > 0;
+	if (!takesSnapshot)
+		return { observed, planned };
+	const withSnapshots = { ...observed, snapshots: await (0,snapshots/* snapshotsForPlan */.al)(run, sites) };
+	return { observed: withSnapshots, planned: (0,decide/* planFrom */.MI)(run, withSnapshots) };
 };
 const approveStep = async ({ run, sites }, { observed, planned }, previous) => {
-    const decision = (0,decide/* decideNextStep */.Ay)(run, observed, previous, planned);
-    const unknown = previous ? undefined : unknownAboutClients(run, observed, decision.plan);
-    if (unknown !== undefined)
-        await logConnectedClients(run, sites, unknown);
-    return decision;
+	const decision = (0,decide/* decideNextStep */.Ay)(run, observed, previous, planned);
+	const unknown = previous ? undefined : unknownAboutClients(run, observed, decision.plan);
+	if (unknown !== undefined)
+		await logConnectedClients(run, sites, unknown);
+	return decision;
 };
 const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
 const newStepApplier = () => {
-    const mustProgress = progressGuard();
-    const undone = [];
-    return async (seen, { plan, target, isPublished }, previous) => {
-        const { observed, readAhead } = seen;
-        const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
-        const untouched = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
-        mustProgress(stages);
-        requireCaInputs(seen.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
-        if (isPublished)
-            await checkReleases(seen.run, plan, { observed, next: stages, state: untouched });
-        const run = (0,run_run/* runFor */.PJ)(seen.run, target);
-        const sites = (0,locate_sites/* sitesForStep */.wp)(seen.sites, { target, stages, observed });
-        const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites, readAhead });
-        if (stages.length > 0 || hasAbandonedFiles(observed)) {
-            const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
-            const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, { target, stages, observed });
-            const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
-            await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
-        }
-        run.progress.applied = [...(run.progress.applied ?? []), ...stages];
-        return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length };
-    };
+	const mustProgress = progressGuard();
+	const undone = [];
+	return async (seen, { plan, target, isPublished }, previous) => {
+		const { observed, readAhead } = seen;
+		const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
+		const untouched = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
+		mustProgress(stages);
+		requireCaInputs(seen.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
+		if (isPublished)
+			await checkReleases(seen.run, plan, { observed, next: stages, state: untouched });
+		const run = (0,run_run/* runFor */.PJ)(seen.run, target);
+		const sites = (0,locate_sites/* sitesForStep */.wp)(seen.sites, { target, stages, observed });
+		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites, readAhead });
+		if (stages.length > 0 || hasAbandonedFiles(observed)) {
+			const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
+			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, { target, stages, observed });
+			const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
+			await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
+		}
+		run.progress.applied = [...(run.progress.applied ?? []), ...stages];
+		return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length };
+	};
 };
 const verifyAndFinish = async ({ run, sites, observed, checks }) => {
-    await checks.close();
-    await requireTlsAsAsked(run, sites, observed);
-    await (0,client_files/* issueClientCertificates */.d)(run, sites);
+	await checks.close();
+	await requireTlsAsAsked(run, sites, observed);
+	await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
 
 ;// CONCATENATED MODULE: ./src/run/deploy/deploy.ts
@@ -683,50 +683,50 @@ const verifyAndFinish = async ({ run, sites, observed, checks }) => {
 
 
 const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withObserver(asked, async (observe) => {
-    const apply = newStepApplier();
-    for (let previous;;) {
-        const seen = await observeUntilSettled(observe);
-        const decision = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
-            const proposal = await planStep(seen, previous);
-            return approveStep(seen, proposal, previous);
-        });
-        const step = await apply(seen, decision, previous);
-        if (step.wasCleanup)
-            continue;
-        if (decision.target.isFinal) {
-            await verifyAndFinish(step);
-            return recordRemaining(seen.run, decision.plan);
-        }
-        previous = decision;
-    }
+	const apply = newStepApplier();
+	for (let previous;;) {
+		const seen = await observeUntilSettled(observe);
+		const decision = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
+			const proposal = await planStep(seen, previous);
+			return approveStep(seen, proposal, previous);
+		});
+		const step = await apply(seen, decision, previous);
+		if (step.wasCleanup)
+			continue;
+		if (decision.target.isFinal) {
+			await verifyAndFinish(step);
+			return recordRemaining(seen.run, decision.plan);
+		}
+		previous = decision;
+	}
 });
 const showDeployPlan = (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
-    const seen = await observe();
-    recordRemaining(seen.run, (await showPlanOf(seen)).plan);
+	const seen = await observe();
+	recordRemaining(seen.run, (await showPlanOf(seen)).plan);
 });
 const showPlanOf = async (seen) => {
-    const decision = await seen.run.part('Plan', async () => approveStep(seen, await planStep(seen)));
-    await requireDeployToPass(seen.run, seen.observed, decision.plan);
-    return decision;
+	const decision = await seen.run.part('Plan', async () => approveStep(seen, await planStep(seen)));
+	await requireDeployToPass(seen.run, seen.observed, decision.plan);
+	return decision;
 };
 const recordRemaining = ({ inputs, progress }, { remaining = [], openEnd }) => {
-    if (inputs.desired.operation === 'deploy' && openEnd === undefined)
-        progress.remaining = remaining;
+	if (inputs.desired.operation === 'deploy' && openEnd === undefined)
+		progress.remaining = remaining;
 };
 const planOrFinishDeploy = async (planning, begin) => {
-    let isFinished = false;
-    await (0,observation/* withCluster */.Bq)(planning, async (observe) => {
-        const seen = await observe();
-        const { plan, target } = await showPlanOf(seen);
-        if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(seen.observed))
-            return;
-        const run = (0,run_run/* runFor */.PJ)(begin(), { ...seen.run.inputs.desired, mode: 'do' });
-        run.progress.before = planning.progress.before;
-        const sameObservation = () => Promise.resolve({ ...seen, run });
-        await (0,why_it_failed/* withFailureExplained */.jz)(run, seen.sites, () => deploy(run, (_, work) => work(sameObservation)));
-        isFinished = true;
-    });
-    return isFinished;
+	let isFinished = false;
+	await (0,observation/* withCluster */.Bq)(planning, async (observe) => {
+		const seen = await observe();
+		const { plan, target } = await showPlanOf(seen);
+		if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(seen.observed))
+			return;
+		const run = (0,run_run/* runFor */.PJ)(begin(), { ...seen.run.inputs.desired, mode: 'do' });
+		run.progress.before = planning.progress.before;
+		const sameObservation = () => Promise.resolve({ ...seen, run });
+		await (0,why_it_failed/* withFailureExplained */.jz)(run, seen.sites, () => deploy(run, (_, work) => work(sameObservation)));
+		isFinished = true;
+	});
+	return isFinished;
 };
 
 
@@ -749,23 +749,23 @@ const planOrFinishDeploy = async (planning, begin) => {
 
 
 const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { each = [], kinds = [] }) => {
-    const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
-    const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
-    const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
-    if (started.length > 0) {
-        return {
-            next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
-            nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy'),
-        };
-    }
-    const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)(desired, observed);
-    if (options.length === 0)
-        return {};
-    return {
-        each: [...each, ...options.map(_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFinding */ .jb)],
-        problems: (0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .findingsAsProblems */ .bG)(options),
-        kinds: [...kinds, ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .kindsOf */ .tG)(options)],
-    };
+	const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
+	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_1__/* .observe */ .lB)({ ...desired, members }, sites);
+	const started = (0,_plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__/* .startedByDeploy */ .EP)(desired, observed, startedAt);
+	if (started.length > 0) {
+		return {
+			next: `the deploy operation starts ${started.join(', ')} with the data that is there`,
+			nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy'),
+		};
+	}
+	const options = (0,_plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__/* .recoveryOptions */ .u_)(desired, observed);
+	if (options.length === 0)
+		return {};
+	return {
+		each: [...each, ...options.map(_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFinding */ .jb)],
+		problems: (0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .findingsAsProblems */ .bG)(options),
+		kinds: [...kinds, ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .kindsOf */ .tG)(options)],
+	};
 };
 
 
@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

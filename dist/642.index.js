@@ -98,173 +98,173 @@ __nested_webpack_require_18035__.r(__nested_webpack_exports__);
 
 
 const ReadableStream = globalThis.ReadableStream
-    // Node < 18 support web streams, but it's not available as a global, so we need to require it.
-    // This won't be reached in modern browsers, and bundlers will ignore due to 'browser' field in package.json:
-    || (__nested_webpack_require_18035__(2).ReadableStream);
+	// Node < 18 support web streams, but it's not available as a global, so we need to require it.
+	// This won't be reached in modern browsers, and bundlers will ignore due to 'browser' field in package.json:
+	|| (__nested_webpack_require_18035__(2).ReadableStream);
 
 const XZ_OK = 0;
 const XZ_STREAM_END = 1;
 
 class XzContext {
-    constructor(moduleInstance) {
-        this.exports = moduleInstance.exports;
-        this.memory = this.exports.memory;
-        this.ptr = this.exports.create_context();
-        this._refresh();
-        this.bufSize = this.mem32[0];
-        this.inStart = this.mem32[1] - this.ptr;
-        this.inEnd = this.inStart + this.bufSize;
-        this.outStart = this.mem32[4] - this.ptr;
-    }
+	constructor(moduleInstance) {
+		this.exports = moduleInstance.exports;
+		this.memory = this.exports.memory;
+		this.ptr = this.exports.create_context();
+		this._refresh();
+		this.bufSize = this.mem32[0];
+		this.inStart = this.mem32[1] - this.ptr;
+		this.inEnd = this.inStart + this.bufSize;
+		this.outStart = this.mem32[4] - this.ptr;
+	}
 
-    supplyInput(sourceDataUint8Array) {
-        this._refresh();
-        const inBuffer = this.mem8.subarray(this.inStart, this.inEnd);
-        inBuffer.set(sourceDataUint8Array, 0);
-        this.exports.supply_input(this.ptr, sourceDataUint8Array.byteLength);
-        this._refresh();
-    }
+	supplyInput(sourceDataUint8Array) {
+		this._refresh();
+		const inBuffer = this.mem8.subarray(this.inStart, this.inEnd);
+		inBuffer.set(sourceDataUint8Array, 0);
+		this.exports.supply_input(this.ptr, sourceDataUint8Array.byteLength);
+		this._refresh();
+	}
 
-    getNextOutput() {
-        const result = this.exports.get_next_output(this.ptr);
-        this._refresh();
-        if (result !== XZ_OK && result !== XZ_STREAM_END) {
-            throw new Error(`get_next_output failed with error code ${result}`);
-        }
-        const outChunk = this.mem8.slice(this.outStart, this.outStart + /* outPos */ this.mem32[5]);
-        return { outChunk, finished: result === XZ_STREAM_END };
-    }
+	getNextOutput() {
+		const result = this.exports.get_next_output(this.ptr);
+		this._refresh();
+		if (result !== XZ_OK && result !== XZ_STREAM_END) {
+			throw new Error(`get_next_output failed with error code ${result}`);
+		}
+		const outChunk = this.mem8.slice(this.outStart, this.outStart + /* outPos */ this.mem32[5]);
+		return { outChunk, finished: result === XZ_STREAM_END };
+	}
 
-    needsMoreInput() {
-        return /* inPos */ this.mem32[2] === /* inSize */ this.mem32[3];
-    }
+	needsMoreInput() {
+		return /* inPos */ this.mem32[2] === /* inSize */ this.mem32[3];
+	}
 
-    outputBufferIsFull() {
-        return /* outPos */ this.mem32[5] === this.bufSize;
-    }
+	outputBufferIsFull() {
+		return /* outPos */ this.mem32[5] === this.bufSize;
+	}
 
-    resetOutputBuffer() {
-        this.outPos = this.mem32[5] = 0;
-    }
+	resetOutputBuffer() {
+		this.outPos = this.mem32[5] = 0;
+	}
 
-    dispose() {
-        this.exports.destroy_context(this.ptr);
-        this.exports = null;
-    }
+	dispose() {
+		this.exports.destroy_context(this.ptr);
+		this.exports = null;
+	}
 
-    _refresh() {
-        if (this.memory.buffer !== this.mem8?.buffer) {
-            this.mem8 = new Uint8Array(this.memory.buffer, this.ptr);
-            this.mem32 = new Uint32Array(this.memory.buffer, this.ptr);
-        }
-    }
+	_refresh() {
+		if (this.memory.buffer !== this.mem8?.buffer) {
+			this.mem8 = new Uint8Array(this.memory.buffer, this.ptr);
+			this.mem32 = new Uint32Array(this.memory.buffer, this.ptr);
+		}
+	}
 }
 
 // Simple mutex to serialize context creation and prevent resource exhaustion
 class ContextMutex {
-    constructor() {
-        this.locked = false;
-        this.waitQueue = [];
-    }
+	constructor() {
+		this.locked = false;
+		this.waitQueue = [];
+	}
 
-    async acquire() {
-        if (!this.locked) {
-            this.locked = true;
-            return;
-        }
+	async acquire() {
+		if (!this.locked) {
+			this.locked = true;
+			return;
+		}
 
-        // Wait in queue
-        return new Promise((resolve) => {
-            this.waitQueue.push(resolve);
-        });
-    }
+		// Wait in queue
+		return new Promise((resolve) => {
+			this.waitQueue.push(resolve);
+		});
+	}
 
-    release() {
-        if (this.waitQueue.length > 0) {
-            const next = this.waitQueue.shift();
-            next();
-        } else {
-            this.locked = false;
-        }
-    }
+	release() {
+		if (this.waitQueue.length > 0) {
+			const next = this.waitQueue.shift();
+			next();
+		} else {
+			this.locked = false;
+		}
+	}
 }
 
 class XzReadableStream extends ReadableStream {
-    static _moduleInstancePromise;
-    static _moduleInstance;
-    static _contextMutex = new ContextMutex();
+	static _moduleInstancePromise;
+	static _moduleInstance;
+	static _contextMutex = new ContextMutex();
 
-    static async _getModuleInstance() {
-        const base64Wasm = _dist_native_xz_decompress_wasm__WEBPACK_IMPORTED_MODULE_0__.replace('data:application/wasm;base64,', '');
-        const wasmBytes = Uint8Array.from(atob(base64Wasm), c => c.charCodeAt(0)).buffer;
-        const wasmOptions = {};
-        const module = await WebAssembly.instantiate(wasmBytes, wasmOptions);
-        XzReadableStream._moduleInstance = module.instance;
-    }
+	static async _getModuleInstance() {
+		const base64Wasm = _dist_native_xz_decompress_wasm__WEBPACK_IMPORTED_MODULE_0__.replace('data:application/wasm;base64,', '');
+		const wasmBytes = Uint8Array.from(atob(base64Wasm), c => c.charCodeAt(0)).buffer;
+		const wasmOptions = {};
+		const module = await WebAssembly.instantiate(wasmBytes, wasmOptions);
+		XzReadableStream._moduleInstance = module.instance;
+	}
 
-    constructor(compressedStream) {
-        let xzContext;
-        let unconsumedInput = null;
-        const compressedReader = compressedStream.getReader();
+	constructor(compressedStream) {
+		let xzContext;
+		let unconsumedInput = null;
+		const compressedReader = compressedStream.getReader();
 
-        super({
-            async start(controller) {
-                await XzReadableStream._contextMutex.acquire();
+		super({
+			async start(controller) {
+				await XzReadableStream._contextMutex.acquire();
 
-                try {
-                    if (!XzReadableStream._moduleInstance) {
-                        await (XzReadableStream._moduleInstancePromise || (XzReadableStream._moduleInstancePromise = XzReadableStream._getModuleInstance()));
-                    }
-                    xzContext = new XzContext(XzReadableStream._moduleInstance);
-                } catch (error) {
-                    XzReadableStream._contextMutex.release();
-                    throw error;
-                }
-            },
+				try {
+					if (!XzReadableStream._moduleInstance) {
+						await (XzReadableStream._moduleInstancePromise || (XzReadableStream._moduleInstancePromise = XzReadableStream._getModuleInstance()));
+					}
+					xzContext = new XzContext(XzReadableStream._moduleInstance);
+				} catch (error) {
+					XzReadableStream._contextMutex.release();
+					throw error;
+				}
+			},
 
-            async pull(controller) {
-                try {
-                    if (xzContext.needsMoreInput()) {
-                        if (unconsumedInput === null || unconsumedInput.byteLength === 0) {
-                            const { done, value } = await compressedReader.read();
-                            if (!done) {
-                                unconsumedInput = value;
-                            }
-                        }
-                        const nextInputLength = Math.min(xzContext.bufSize, unconsumedInput.byteLength);
-                        xzContext.supplyInput(unconsumedInput.subarray(0, nextInputLength));
-                        unconsumedInput = unconsumedInput.subarray(nextInputLength);
-                    }
+			async pull(controller) {
+				try {
+					if (xzContext.needsMoreInput()) {
+						if (unconsumedInput === null || unconsumedInput.byteLength === 0) {
+							const { done, value } = await compressedReader.read();
+							if (!done) {
+								unconsumedInput = value;
+							}
+						}
+						const nextInputLength = Math.min(xzContext.bufSize, unconsumedInput.byteLength);
+						xzContext.supplyInput(unconsumedInput.subarray(0, nextInputLength));
+						unconsumedInput = unconsumedInput.subarray(nextInputLength);
+					}
 
-                    const nextOutputResult = xzContext.getNextOutput();
-                    controller.enqueue(nextOutputResult.outChunk);
-                    xzContext.resetOutputBuffer();
+					const nextOutputResult = xzContext.getNextOutput();
+					controller.enqueue(nextOutputResult.outChunk);
+					xzContext.resetOutputBuffer();
 
-                    if (nextOutputResult.finished) {
-                        xzContext.dispose();
-                        XzReadableStream._contextMutex.release();
-                        controller.close();
-                    }
-                } catch (error) {
-                    if (xzContext) {
-                        xzContext.dispose();
-                    }
-                    XzReadableStream._contextMutex.release();
-                    throw error;
-                }
-            },
-            cancel() {
-                try {
-                    if (xzContext) {
-                        xzContext.dispose();
-                    }
-                    return compressedReader.cancel();
-                } finally {
-                    XzReadableStream._contextMutex.release();
-                }
-            }
-        });
-    }
+					if (nextOutputResult.finished) {
+						xzContext.dispose();
+						XzReadableStream._contextMutex.release();
+						controller.close();
+					}
+				} catch (error) {
+					if (xzContext) {
+						xzContext.dispose();
+					}
+					XzReadableStream._contextMutex.release();
+					throw error;
+				}
+			},
+			cancel() {
+				try {
+					if (xzContext) {
+						xzContext.dispose();
+					}
+					return compressedReader.cancel();
+				} finally {
+					XzReadableStream._contextMutex.release();
+				}
+			}
+		});
+	}
 }
 
 })();
@@ -278,4 +278,4 @@ class XzReadableStream extends ReadableStream {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -21,50 +21,50 @@ exports.modules = {
 
 
 const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
-    const host = hosts.find(({ member }) => member.name === item.member);
-    if (!host)
-        throw new Error(`there is no host for ${item.member}`);
-    return { item, host };
+	const host = hosts.find(({ member }) => member.name === item.member);
+	if (!host)
+		throw new Error(`there is no host for ${item.member}`);
+	return { item, host };
 });
 const hostsOfItems = (context, items) => itemsWithHosts(context, items).map(({ host }) => host);
 const namesOfHosts = (hosts) => hosts.map(({ member }) => member.name).join(', ');
 const withState = (error, state) => error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
 const onAllHosts = async (hosts, state, work, signal) => {
-    try {
-        await awaitAll(hosts.map(work), { signal });
-    }
-    catch (error) {
-        throw withState(error, state);
-    }
+	try {
+		await awaitAll(hosts.map(work), { signal });
+	}
+	catch (error) {
+		throw withState(error, state);
+	}
 };
 const awaitAll = async (works, { where, signal }) => {
-    const outcomes = await Promise.allSettled(works);
-    const reasons = outcomes.flatMap((outcome) => outcome.status === 'rejected' ? [outcome.reason] : []);
-    // Work that a cancel prevented is not listed next to real failures.
-    const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason);
-    const failed = stopped.length < reasons.length
-        ? reasons.filter((reason) => !stopped.includes(reason))
-        : stopped.slice(0, 1);
-    if (failed.length <= 1) {
-        if (failed.length === 1)
-            throw failed[0];
-        return;
-    }
-    throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
-        what: `${failed.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
-        where,
-        each: failed.map(_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8),
-        cause: new AggregateError(failed),
-    });
+	const outcomes = await Promise.allSettled(works);
+	const reasons = outcomes.flatMap((outcome) => outcome.status === 'rejected' ? [outcome.reason] : []);
+	// Work that a cancel prevented is not listed next to real failures.
+	const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason);
+	const failed = stopped.length < reasons.length
+		? reasons.filter((reason) => !stopped.includes(reason))
+		: stopped.slice(0, 1);
+	if (failed.length <= 1) {
+		if (failed.length === 1)
+			throw failed[0];
+		return;
+	}
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+		what: `${failed.length} ${where === undefined ? 'hosts' : 'steps'} failed`,
+		where,
+		each: failed.map(_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorSentence */ .O8),
+		cause: new AggregateError(failed),
+	});
 };
 const awaitAllThenThrowFirst = async (works) => {
-    await Promise.allSettled(works);
-    return Promise.all(works);
+	await Promise.allSettled(works);
+	return Promise.all(works);
 };
 const logDuration = async ({ say }, { member }, what, work) => {
-    const start = performance.now();
-    await work();
-    say(`${member.name}: ${what} in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(performance.now() - start)}`);
+	const start = performance.now();
+	await work();
+	say(`${member.name}: ${what} in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatDuration */ .a3)(performance.now() - start)}`);
 };
 
 
@@ -88,29 +88,29 @@ const logDuration = async ({ say }, { member }, what, work) => {
 
 const LASTING_MS = 500;
 const countLastingSources = async (session, port) => {
-    const read = async () => {
-        const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
-            label: `list the connections to port ${port}`,
-            script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['accepted-connections'],
-            args: [String(port)],
-            timeoutMs: 5000,
-        });
-        return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .linesIn */ .hl)(stdout);
-    };
-    const before = new Set(await read());
-    await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(LASTING_MS);
-    const lasting = (await read()).filter((end) => before.has(end));
-    return new Set(lasting.map((end) => end.split(':')[0])).size;
+	const read = async () => {
+		const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(session, {
+			label: `list the connections to port ${port}`,
+			script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['accepted-connections'],
+			args: [String(port)],
+			timeoutMs: 5000,
+		});
+		return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .linesIn */ .hl)(stdout);
+	};
+	const before = new Set(await read());
+	await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(LASTING_MS);
+	const lasting = (await read()).filter((end) => before.has(end));
+	return new Set(lasting.map((end) => end.split(':')[0])).size;
 };
 const askWithoutTls = async (session, sockets) => {
-    const { stdout } = await session.run({
-        label: 'ask without TLS',
-        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['plain-answers'],
-        args: sockets.flatMap(({ address, port }) => [address, String(port)]),
-        timeoutMs: 10_000 + 5000 * sockets.length,
-    });
-    const lines = stdout.split('\n');
-    return sockets.map((_, at) => ['answers', 'closed'].find((one) => one === lines[at]) ?? 'unknown');
+	const { stdout } = await session.run({
+		label: 'ask without TLS',
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['plain-answers'],
+		args: sockets.flatMap(({ address, port }) => [address, String(port)]),
+		timeoutMs: 10_000 + 5000 * sockets.length,
+	});
+	const lines = stdout.split('\n');
+	return sockets.map((_, at) => ['answers', 'closed'].find((one) => one === lines[at]) ?? 'unknown');
 };
 
 
@@ -137,76 +137,76 @@ const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69';
 const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c';
 const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
 const readMemberHistory = async (site, version) => {
-    const what = 'cannot check whether etcd has crashed since its upgrade';
-    const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
-        label: 'read the history of the service',
-        script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['start-history'],
-        args: [site.layout.serviceName],
-        timeoutMs: 40_000,
-        what,
-    });
-    const history = parseMemberHistory(stdout, { member: site.member, version });
-    if (history)
-        return history;
-    throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, where: site.member, why: 'the output of its host is incomplete', ..._failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RETRY */ .p6 });
+	const what = 'cannot check whether etcd has crashed since its upgrade';
+	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
+		label: 'read the history of the service',
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['start-history'],
+		args: [site.layout.serviceName],
+		timeoutMs: 40_000,
+		what,
+	});
+	const history = parseMemberHistory(stdout, { member: site.member, version });
+	if (history)
+		return history;
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, where: site.member, why: 'the output of its host is incomplete', ..._failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RETRY */ .p6 });
 };
 const parseMemberHistory = (output, subject) => {
-    const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
-    const nowMs = Number(header?.get('NOW')) * 1000;
-    if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END'))
-        return undefined;
-    const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
-    const { upgradedAt, restartedAt } = findOwnEntries(entries, subject);
-    const exits = unexpectedExits(entries);
-    const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
-    const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
-    const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt);
-    const isCrash = ({ isFailedStart }) => !isFailedStart;
-    const crashes = Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, sinceRestart.filter(isCrash).length);
-    const last = crashes > 0 ? exits.findLast(isCrash) : undefined;
-    return {
-        ...subject,
-        ...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
-        ...((counter !== undefined || crashes > 0) && { crashes }),
-        ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
-        ...(restartedAt === undefined && { isPartial: true }),
-    };
+	const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
+	const nowMs = Number(header?.get('NOW')) * 1000;
+	if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END'))
+		return undefined;
+	const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
+	const { upgradedAt, restartedAt } = findOwnEntries(entries, subject);
+	const exits = unexpectedExits(entries);
+	const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
+	const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
+	const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt);
+	const isCrash = ({ isFailedStart }) => !isFailedStart;
+	const crashes = Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, sinceRestart.filter(isCrash).length);
+	const last = crashes > 0 ? exits.findLast(isCrash) : undefined;
+	return {
+		...subject,
+		...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
+		...((counter !== undefined || crashes > 0) && { crashes }),
+		...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+		...(restartedAt === undefined && { isPartial: true }),
+	};
 };
 const parseFields = (text) => new Map(text.split('\n').map((line) => {
-    const [name = '', ...value] = line.split('=');
-    return [name, value.join('=')];
+	const [name = '', ...value] = line.split('=');
+	return [name, value.join('=')];
 }));
 const findOwnEntries = (entries, { member, version }) => {
-    let found = {};
-    entries.forEach((fields, index) => {
-        const says = (what) => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `);
-        if (says(`${_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh} ${version}`))
-            found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index };
-        else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh))
-            found = {};
-        else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED_ENTRY */ .W3))
-            found = { ...found, restartedAt: index };
-    });
-    return found;
+	let found = {};
+	entries.forEach((fields, index) => {
+		const says = (what) => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `);
+		if (says(`${_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh} ${version}`))
+			found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index };
+		else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh))
+			found = {};
+		else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED_ENTRY */ .W3))
+			found = { ...found, restartedAt: index };
+	});
+	return found;
 };
 const unexpectedExits = (entries) => {
-    const exits = new Map();
-    const [starting, stopping] = [new Set(), new Set()];
-    entries.forEach((fields, index) => {
-        const [message, id = `unknown ${index}`] = [fields.get('MESSAGE_ID'), fields.get('INVOCATION_ID')];
-        const isRestarted = message === RESTART_SCHEDULED;
-        if (message === STARTING)
-            starting.add(id);
-        else if (message === STARTED && fields.get('JOB_RESULT') !== 'failed')
-            starting.delete(id);
-        else if (message === STOPPING)
-            stopping.add(id);
-        else if (isRestarted || (message === FAILURE_RESULT && !stopping.has(id))) {
-            const result = /^[a-z-]+$/.exec(fields.get('UNIT_RESULT') ?? '')?.[0] ?? '';
-            exits.set(id, { index, result, isFailedStart: starting.has(id), ...exits.get(id), isRestarted });
-        }
-    });
-    return [...exits.values()];
+	const exits = new Map();
+	const [starting, stopping] = [new Set(), new Set()];
+	entries.forEach((fields, index) => {
+		const [message, id = `unknown ${index}`] = [fields.get('MESSAGE_ID'), fields.get('INVOCATION_ID')];
+		const isRestarted = message === RESTART_SCHEDULED;
+		if (message === STARTING)
+			starting.add(id);
+		else if (message === STARTED && fields.get('JOB_RESULT') !== 'failed')
+			starting.delete(id);
+		else if (message === STOPPING)
+			stopping.add(id);
+		else if (isRestarted || (message === FAILURE_RESULT && !stopping.has(id))) {
+			const result = /^[a-z-]+$/.exec(fields.get('UNIT_RESULT') ?? '')?.[0] ?? '';
+			exits.set(id, { index, result, isFailedStart: starting.has(id), ...exits.get(id), isRestarted });
+		}
+	});
+	return [...exits.values()];
 };
 
 
@@ -225,61 +225,61 @@ const unexpectedExits = (entries) => {
 
 
 const recordFacts = (desired, observed, now) => {
-    const { roll, operation, mode, ...others } = withoutSecrets(desired);
-    const shown = {
-        desired: {
-            ...others,
-            operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode }),
-            roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
-        },
-        observed: withoutSecrets(observed),
-    };
-    // Hooks are in no plan, so hiding them changes none.
-    const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
-    return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides };
+	const { roll, operation, mode, ...others } = withoutSecrets(desired);
+	const shown = {
+		desired: {
+			...others,
+			operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode }),
+			roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
+		},
+		observed: withoutSecrets(observed),
+	};
+	// Hooks are in no plan, so hiding them changes none.
+	const hides = JSON.stringify([shown.observed, shown.desired.etcd]) !== JSON.stringify([observed, desired.etcd]);
+	return { now: now.toISOString(), ...shown, observed: toRecordedObservation(shown.observed), hides };
 };
 const recordedInputs = ({ desired }) => ({
-    ...desired,
-    ...(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationAndMode */ .SQ)(desired.operation, Boolean(desired.restore?.keys.length)),
+	...desired,
+	...(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationAndMode */ .SQ)(desired.operation, Boolean(desired.restore?.keys.length)),
 });
 const toRecordedObservation = ({ hosts, offlineData, ...others }) => ({
-    ...others,
-    hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
-    ...(offlineData && { remains: offlineData }),
+	...others,
+	hosts: hosts.map(({ handshake, ...host }) => ({ ...host, ...(handshake && { wire: handshake }) })),
+	...(offlineData && { remains: offlineData }),
 });
 const fromRecordedObservation = ({ hosts, remains, ...others }) => ({
-    ...others,
-    hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
-    ...(remains && { offlineData: remains }),
+	...others,
+	hosts: hosts.map(({ wire, ...host }) => ({ ...host, ...(wire && { handshake: wire }) })),
+	...(remains && { offlineData: remains }),
 });
 const hideHook = (command) => (command === '' ? '' : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6);
 const withoutSecrets = (value) => hideSecretsIn(value, []);
 const hideSecretsIn = (value, path) => {
-    if (typeof value === 'string')
-        return hideSecretsInText(value, path);
-    if (Array.isArray(value)) {
-        const all = value;
-        return path.at(-1) === 'argv'
-            ? hideSecretsInArguments(all)
-            : all.map((one) => hideSecretsIn(one, path));
-    }
-    if (typeof value !== 'object' || value === null)
-        return value;
-    return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, hideSecretsIn(inner, [...path, name])]));
+	if (typeof value === 'string')
+		return hideSecretsInText(value, path);
+	if (Array.isArray(value)) {
+		const all = value;
+		return path.at(-1) === 'argv'
+			? hideSecretsInArguments(all)
+			: all.map((one) => hideSecretsIn(one, path));
+	}
+	if (typeof value !== 'object' || value === null)
+		return value;
+	return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, hideSecretsIn(inner, [...path, name])]));
 };
 const hideSecretsInText = (text, path) => {
-    if (text.startsWith('-----BEGIN CERTIFICATE-----'))
-        return text;
-    if (path.at(-1) === 'lines' && path.at(-2) === 'config')
-        return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
-    const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
-    return isUnit ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(text);
+	if (text.startsWith('-----BEGIN CERTIFICATE-----'))
+		return text;
+	if (path.at(-1) === 'lines' && path.at(-2) === 'config')
+		return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactConfigLines */ .Lt)(text);
+	const isUnit = path.at(-1) === 'unitText' || (path.at(-1) === 'text' && path.at(-2) === 'unit');
+	return isUnit ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactUnitLines */ .x)(text.split('\n')).join('\n') : (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(text);
 };
 const hideSecretsInArguments = (words) => words.map((word, at) => {
-    if (at === 0 || word.startsWith('-'))
-        return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(word);
-    const before = words[at - 1] ?? '';
-    return before.startsWith('-') && !before.includes('=') ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(before, word) : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
+	if (at === 0 || word.startsWith('-'))
+		return (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactWords */ .X7)(word);
+	const before = words[at - 1] ?? '';
+	return before.startsWith('-') && !before.includes('=') ? (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(before, word) : _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6;
 });
 
 
@@ -315,38 +315,38 @@ var canonical_json = __webpack_require__(77552);
 const MAX_DELETIONS = 1000;
 const USUAL_DELETIONS = 10;
 const deletionsInPlainDigest = (digest, plan, facts, observed) => {
-    const planned = (0,deletions/* deletionsOf */.Ne)(plan);
-    const upTo = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
-        ? [planned.snapshots, ...Array(most + 1).keys()]
-        : [0];
-    for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
-        const counts = upTo(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
-        for (const oldData of (0,deletions/* earlierRemovals */.gW)(planned.oldData, observed)) {
-            const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
-            const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...facts, stages, deletions: 0 }).split('"deletions":0,');
-            const snapshots = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
-            if (snapshots !== undefined)
-                return { snapshots, oldData };
-        }
-    }
-    return undefined;
+	const planned = (0,deletions/* deletionsOf */.Ne)(plan);
+	const upTo = (most) => (0,stage/* membersIn */.Jp)(plan.stages, 'snapshot').length > 0
+		? [planned.snapshots, ...Array(most + 1).keys()]
+		: [0];
+	for (const [index, members] of memberRowsChoices(plan, observed).entries()) {
+		const counts = upTo(index < 2 ? planned.snapshots + MAX_DELETIONS : USUAL_DELETIONS);
+		for (const oldData of (0,deletions/* earlierRemovals */.gW)(planned.oldData, observed)) {
+			const stages = (0,steps_digest/* workFingerprint */.Y3)(withHousekeeping((0,steps_digest/* digestedStages */.ns)(plan), members, oldData));
+			const [head, tail] = (0,canonical_json/* canonicalJson */.d)({ ...facts, stages, deletions: 0 }).split('"deletions":0,');
+			const snapshots = counts.find((n) => (0,text_diff/* sha256 */.sc)(`${head}${n > 0 ? `"deletions":${n},` : ''}${tail}`) === digest);
+			if (snapshots !== undefined)
+				return { snapshots, oldData };
+		}
+	}
+	return undefined;
 };
 const memberRowsChoices = (plan, { upgrade }) => [
-    (0,stage/* membersIn */.Jp)(plan.stages, 'member-rows'),
-    ...(plan.upgrade?.minor && upgrade?.rows
-        ? upgrade.rows.reduce((subsets, { member }) => [...subsets, ...subsets.map((subset) => [...subset, member])], [[]])
-        : []),
+	(0,stage/* membersIn */.Jp)(plan.stages, 'member-rows'),
+	...(plan.upgrade?.minor && upgrade?.rows
+		? upgrade.rows.reduce((subsets, { member }) => [...subsets, ...subsets.map((subset) => [...subset, member])], [[]])
+		: []),
 ];
 const withHousekeeping = (work, members, oldData) => {
-    const at = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
-    const stages = [
-        ...work.toSpliced(at, 0, {
-            kind: 'member-rows',
-            items: members.map((member) => ({ member, reason: '' })),
-        }),
-        { kind: 'remove-old-data', items: oldData },
-    ];
-    return stages.filter(({ items }) => items.length > 0);
+	const at = work.findIndex(({ kind }) => kind === 'snapshot' || kind === 'staging');
+	const stages = [
+		...work.toSpliced(at, 0, {
+			kind: 'member-rows',
+			items: members.map((member) => ({ member, reason: '' })),
+		}),
+		{ kind: 'remove-old-data', items: oldData },
+	];
+	return stages.filter(({ items }) => items.length > 0);
 };
 
 ;// CONCATENATED MODULE: ./src/plan/steps/approval.ts
@@ -355,15 +355,15 @@ const withHousekeeping = (work, members, oldData) => {
 
 
 const approvedDeletions = (digest, { plan, target }, asked, observed) => {
-    const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { asked, hosts: observed.hosts });
-    const work = (0,steps_digest/* workHash */.uc)(facts, asked);
-    // One plain digest in 65,536 has a valid checksum by chance.
-    const parts = digest === work ? undefined : (0,digest_format/* parseDigest */.m)(digest);
-    if (parts?.work !== (0,digest_format/* fitted */.$5)('work', work))
-        return deletionsInPlainDigest(digest, plan, facts, observed);
-    const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitted */.$5)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
-    // Nothing matches if another backup has deleted some of the approved directories.
-    return { snapshots: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
+	const facts = (0,steps_digest/* digestedFacts */.dr)(plan, target, { asked, hosts: observed.hosts });
+	const work = (0,steps_digest/* workHash */.uc)(facts, asked);
+	// One plain digest in 65,536 has a valid checksum by chance.
+	const parts = digest === work ? undefined : (0,digest_format/* parseDigest */.m)(digest);
+	if (parts?.work !== (0,digest_format/* fitted */.$5)('work', work))
+		return deletionsInPlainDigest(digest, plan, facts, observed);
+	const oldData = (0,deletions/* earlierRemovals */.gW)((0,deletions/* deletionsOf */.Ne)(plan).oldData, observed).find((removals) => (0,digest_format/* fitted */.$5)('oldData', (0,deletions/* oldDataHash */.gu)(removals)) === parts.oldData);
+	// Nothing matches if another backup has deleted some of the approved directories.
+	return { snapshots: parseInt(parts.snapshots, 16), oldData: oldData ?? [] };
 };
 
 
@@ -384,47 +384,47 @@ const approvedDeletions = (digest, { plan, target }, asked, observed) => {
 
 
 const refusedDigestFailure = (plan, digest, asked) => {
-    const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(asked.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
-    const isDone = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan).every(({ kind }) => kind === 'verify');
-    const inputs = approved && present ? changedInputs(approved, present) : [];
-    const cause = approved === undefined || present === undefined
-        ? UNKNOWN_CAUSE
-        : describeCause(inputs, approved.release !== present.release, asked);
-    const again = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgain */ .Gj)(asked.operation);
-    const condition = inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : '';
-    return new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
-        what: 'the plan is not the one that expect-plan names',
-        why: [
-            ...(isDone ? ['nothing is left to do with these inputs'] : []),
-            cause,
-            `this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
-        ].join('; '),
-        state: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStateBeforeStep */ .OE)(),
-        ...again,
-        next: `${condition}${again.next}`,
-        kinds: [_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAN_NOT_APPROVED */ .mB],
-    });
+	const [approved, present] = [(0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(asked.expectPlan), (0,_digest_format_js__WEBPACK_IMPORTED_MODULE_3__/* .parseDigest */ .m)(digest)];
+	const isDone = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan).every(({ kind }) => kind === 'verify');
+	const inputs = approved && present ? changedInputs(approved, present) : [];
+	const cause = approved === undefined || present === undefined
+		? UNKNOWN_CAUSE
+		: describeCause(inputs, approved.release !== present.release, asked);
+	const again = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .planAgain */ .Gj)(asked.operation);
+	const condition = inputs.length > 0 ? "use the approved plan's inputs, or " : isDone ? 'if you expected changes, ' : '';
+	return new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+		what: 'the plan is not the one that expect-plan names',
+		why: [
+			...(isDone ? ['nothing is left to do with these inputs'] : []),
+			cause,
+			`this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
+		].join('; '),
+		state: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStateBeforeStep */ .OE)(),
+		...again,
+		next: `${condition}${again.next}`,
+		kinds: [_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAN_NOT_APPROVED */ .mB],
+	});
 };
 const UNKNOWN_CAUSE = 'expect-plan is mistyped or comes from etcd-deploy 1.1.0 or earlier, so it does not show whether the inputs, the cluster or the update of etcd-deploy changed the plan';
 const INPUT_PARTS = [
-    ['version', 'version'],
-    ['hosts', 'hosts'],
-    ['otherInputs', 'an input other than version and hosts'],
+	['version', 'version'],
+	['hosts', 'hosts'],
+	['otherInputs', 'an input other than version and hosts'],
 ];
 const changedInputs = (approved, present) => INPUT_PARTS.filter(([part]) => approved[part] !== present[part]).map(([, name]) => name);
 const describeCause = (inputs, isOtherRelease, asked) => {
-    const release = 'another release of etcd-deploy made the approved plan';
-    if (inputs.length > 0)
-        return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`;
-    // The digest has no hash of these, although they affect the plan.
-    const changed = asked.restore
-        ? 'the cluster or the snapshot'
-        : asked.users?.some(({ usesPassword }) => usesPassword)
-            ? 'the cluster or user-passwords'
-            : 'the cluster';
-    return isOtherRelease
-        ? `the inputs are the same, but ${release}, so either the update or a change of ${changed} has altered the plan`
-        : `${changed} has changed since the approval, for example because an earlier run did some or all of the work`;
+	const release = 'another release of etcd-deploy made the approved plan';
+	if (inputs.length > 0)
+		return `the inputs differ from those of the approved plan (${inputs.join(', ')})${isOtherRelease ? `, and ${release}` : ''}`;
+	// The digest has no hash of these, although they affect the plan.
+	const changed = asked.restore
+		? 'the cluster or the snapshot'
+		: asked.users?.some(({ usesPassword }) => usesPassword)
+			? 'the cluster or user-passwords'
+			: 'the cluster';
+	return isOtherRelease
+		? `the inputs are the same, but ${release}, so either the update or a change of ${changed} has altered the plan`
+		: `${changed} has changed since the approval, for example because an earlier run did some or all of the work`;
 };
 
 
@@ -450,25 +450,25 @@ const describeCause = (inputs, isOtherRelease, asked) => {
 
 
 const healthBaselineWarnings = (stages, hosts) => {
-    const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
-    if (firstGate < 0)
-        return [];
-    const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
-    return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
-        ? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
-        : []);
+	const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
+	if (firstGate < 0)
+		return [];
+	const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
+	return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
+		? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
+		: []);
 };
 const withMarkerWarnings = (plan, asked, observed) => {
-    if (plan.kind === 'blocked')
-        return plan;
-    const warnings = [
-        ...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .unfinishedTurnWarnings */ .g)(asked, observed),
-        ...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), observed.hosts),
-    ];
-    if (warnings.length === 0)
-        return plan;
-    const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
-    return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
+	if (plan.kind === 'blocked')
+		return plan;
+	const warnings = [
+		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .unfinishedTurnWarnings */ .g)(asked, observed),
+		...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), observed.hosts),
+	];
+	if (warnings.length === 0)
+		return plan;
+	const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
+	return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
 };
 const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_3__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
 
@@ -488,11 +488,11 @@ const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_depend
 
 
 const adviceWithoutHook = (turn) => (0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .waitsForHook */ .ju)(turn)
-    ? 'this run has no after-member, so run again with that hook, or with the command true as after-member if the member is back in service'
-    : 'this run has no after-member, so it ends that turn without the hook';
+	? 'this run has no after-member, so run again with that hook, or with the command true as after-member if the member is back in service'
+	: 'this run has no after-member, so it ends that turn without the hook';
 const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .recordedTurns */ .d)(observed)
-    .filter(({ needsHook }) => needsHook && (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .stageKindsOf */ .r$)(desired.operation).includes('finish-turns'))
-    .map((turn) => `${(0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedTurn */ .CJ)(turn)}; ${(0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAfterHook */ .a)(desired) ? 'no other healthy member is changed until that hook succeeds' : adviceWithoutHook(turn)}`);
+	.filter(({ needsHook }) => needsHook && (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_0__/* .stageKindsOf */ .r$)(desired.operation).includes('finish-turns'))
+	.map((turn) => `${(0,_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_1__/* .describeUnfinishedTurn */ .CJ)(turn)}; ${(0,_state_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_2__/* .hasAfterHook */ .a)(desired) ? 'no other healthy member is changed until that hook succeeds' : adviceWithoutHook(turn)}`);
 
 
 /***/ }),
@@ -514,34 +514,34 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 
 const triesCertificates = ({ inputs }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword);
 const trialPairFor = async (run, { name, usesPassword }) => {
-    const { authority, issuer, desired } = run.inputs;
-    if (issuer) {
-        const request = {
-            subject: (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .clientSubject */ .i1)(name, usesPassword),
-            sans: { dns: [], ips: [] },
-            key: desired.certificates.key,
-            usages: ['clientAuth'],
-        };
-        return (0,_certificates_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .issuePair */ .w)(run, { holder: { client: name }, request });
-    }
-    const pair = authority && (await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .issueClientCertificate */ .wU)(authority, { hours: 1, now: new Date(), name, usesPassword }));
-    if (pair)
-        run.keepSecret(pair.privateKeyPem());
-    return pair;
+	const { authority, issuer, desired } = run.inputs;
+	if (issuer) {
+		const request = {
+			subject: (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .clientSubject */ .i1)(name, usesPassword),
+			sans: { dns: [], ips: [] },
+			key: desired.certificates.key,
+			usages: ['clientAuth'],
+		};
+		return (0,_certificates_issue_js__WEBPACK_IMPORTED_MODULE_2__/* .issuePair */ .w)(run, { holder: { client: name }, request });
+	}
+	const pair = authority && (await (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_1__/* .issueClientCertificate */ .wU)(authority, { hours: 1, now: new Date(), name, usesPassword }));
+	if (pair)
+		run.keepSecret(pair.privateKeyPem());
+	return pair;
 };
 const credentialsFor = async (run, stages, state) => {
-    const { desired, secrets } = run.inputs;
-    const needsPairs = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 &&
-        desired.members.some(({ clientUrl }) => clientUrl.startsWith('https:'));
-    const credentials = [];
-    for (const user of desired.users ?? []) {
-        const password = () => user.name === desired.etcdUser ? secrets.etcdPassword : (secrets.userPasswords.get(user.name) ?? '');
-        const pair = await (needsPairs ? trialPairFor(run, user) : undefined)?.catch((error) => {
-            throw error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
-        });
-        credentials.push({ user, ...(user.usesPassword && { password }), ...(pair && { pair }) });
-    }
-    return credentials;
+	const { desired, secrets } = run.inputs;
+	const needsPairs = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 &&
+		desired.members.some(({ clientUrl }) => clientUrl.startsWith('https:'));
+	const credentials = [];
+	for (const user of desired.users ?? []) {
+		const password = () => user.name === desired.etcdUser ? secrets.etcdPassword : (secrets.userPasswords.get(user.name) ?? '');
+		const pair = await (needsPairs ? trialPairFor(run, user) : undefined)?.catch((error) => {
+			throw error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
+		});
+		credentials.push({ user, ...(user.usesPassword && { password }), ...(pair && { pair }) });
+	}
+	return credentials;
 };
 
 
@@ -615,75 +615,75 @@ var dropped_flags = __webpack_require__(92369);
 
 
 const VALUE_OF = {
-    'bin-dir': ({ layout }) => layout.binDir,
-    'ca-dir': ({ layout }) => layout.caDir,
-    'data-dir': ({ layout }) => layout.dataDir,
-    'wal-dir': ({ layout }) => layout.walDir,
-    'service-name': ({ layout }) => layout.serviceName,
-    'service-user': ({ layout }) => layout.serviceUser,
-    'client-port': ({ etcd }) => etcd.clientPort,
-    'peer-port': ({ etcd }) => etcd.peerPort,
-    hardening: ({ etcd }) => etcd.hardening,
-    'local-http-listener': ({ etcd }) => etcd.localHttpListener,
-    'metrics-urls': ({ etcd }) => etcd.metricsUrls ?? [],
-    'certificate-mode': ({ certificates }) => certificates.mode,
-    'certificate-subject': ({ certificates }) => certificates.subject,
-    'certificate-sans': ({ certificates }) => certificates.sans.toSorted(),
-    'certificate-key': ({ certificates }) => certificates.key,
+	'bin-dir': ({ layout }) => layout.binDir,
+	'ca-dir': ({ layout }) => layout.caDir,
+	'data-dir': ({ layout }) => layout.dataDir,
+	'wal-dir': ({ layout }) => layout.walDir,
+	'service-name': ({ layout }) => layout.serviceName,
+	'service-user': ({ layout }) => layout.serviceUser,
+	'client-port': ({ etcd }) => etcd.clientPort,
+	'peer-port': ({ etcd }) => etcd.peerPort,
+	hardening: ({ etcd }) => etcd.hardening,
+	'local-http-listener': ({ etcd }) => etcd.localHttpListener,
+	'metrics-urls': ({ etcd }) => etcd.metricsUrls ?? [],
+	'certificate-mode': ({ certificates }) => certificates.mode,
+	'certificate-subject': ({ certificates }) => certificates.subject,
+	'certificate-sans': ({ certificates }) => certificates.sans.toSorted(),
+	'certificate-key': ({ certificates }) => certificates.key,
 };
 const SET_BY_DROP_IN = ['local-http-listener', 'metrics-urls'];
 const keptInputsThatDiffer = (asked, observed) => {
-    const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
-    const isTheirs = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(asked, host));
-    return desired/* KEPT_INPUTS */.fe.filter((input) => (0,desired/* isGiven */.qR)(asked, input) &&
-        (!isTheirs || SET_BY_DROP_IN.includes(input)) &&
-        JSON.stringify(VALUE_OF[input](asked)) !== JSON.stringify(VALUE_OF[input](kept)));
+	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, leftOut: desired/* KEPT_INPUTS */.fe, ownLayout: true }, observed);
+	const isTheirs = observed.hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(asked, host));
+	return desired/* KEPT_INPUTS */.fe.filter((input) => (0,desired/* isGiven */.qR)(asked, input) &&
+		(!isTheirs || SET_BY_DROP_IN.includes(input)) &&
+		JSON.stringify(VALUE_OF[input](asked)) !== JSON.stringify(VALUE_OF[input](kept)));
 };
 const argsDiffer = (asked, observed) => asked.members.some((member) => (0,dropped_flags/* flagsDroppedFrom */.E)(asked, observed, member).length > 0) ||
-    observed.hosts.some((host) => {
-        const running = (0,settings/* runningSettings */.t)(host);
-        return running !== undefined && asked.etcd.args.some(({ name, value }) => running.value(name) !== value);
-    });
+	observed.hosts.some((host) => {
+		const running = (0,settings/* runningSettings */.t)(host);
+		return running !== undefined && asked.etcd.args.some(({ name, value }) => running.value(name) !== value);
+	});
 const SHAPING = ['hosts', 'version', 'ca-cert', 'etcd-args', 'keep-proxy', 'cluster-token', ...desired/* KEPT_INPUTS */.fe];
 const inputsThatDiffer = (asked, observed) => {
-    const { cluster, hosts } = observed;
-    const { caPem } = asked.certificates;
-    const { version } = asked.release;
-    const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
-    const isOtherProxy = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ keepProxy }) => keepProxy !== asked.etcd.keepProxy);
-    const isOtherListen = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ host, words }) => asked.members.some((one) => one.name === host.member && (0,addresses/* unusualAddresses */.Yt)(one).listen?.join() !== words.listen?.join()));
-    return [
-        ...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(asked, cluster).length > 0), 'hosts'),
-        ...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
-        ...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
-        ...(0,findings/* when */.z)(asked.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
-        ...(0,findings/* when */.z)(argsDiffer(asked, observed), 'etcd-args'),
-        ...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
-        ...keptInputsThatDiffer(asked, observed),
-    ];
+	const { cluster, hosts } = observed;
+	const { caPem } = asked.certificates;
+	const { version } = asked.release;
+	const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
+	const isOtherProxy = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ keepProxy }) => keepProxy !== asked.etcd.keepProxy);
+	const isOtherListen = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ host, words }) => asked.members.some((one) => one.name === host.member && (0,addresses/* unusualAddresses */.Yt)(one).listen?.join() !== words.listen?.join()));
+	return [
+		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(asked, cluster).length > 0), 'hosts'),
+		...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
+		...(0,findings/* when */.z)(isOtherCa, 'ca-cert'),
+		...(0,findings/* when */.z)(asked.ownLayout === true && hosts.some(({ adopted }) => adopted), 'layout'),
+		...(0,findings/* when */.z)(argsDiffer(asked, observed), 'etcd-args'),
+		...(0,findings/* when */.z)(isOtherProxy, 'keep-proxy'),
+		...keptInputsThatDiffer(asked, observed),
+	];
 };
 const bootstrapOriginNotes = (origins) => {
-    const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
-    return (0,findings/* when */.z)(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`);
+	const sources = new Set(SHAPING.flatMap((input) => origins[input]?.replace(/:\d+$/, '') ?? []));
+	return (0,findings/* when */.z)(sources.size > 0, `the settings come from ${[...sources].join(' and ')}`);
 };
 const originNotes = (plan, asked, observed, origins) => {
-    if ((0,plan_kind/* planKind */.yM)(plan) === 'bootstrap')
-        return bootstrapOriginNotes(origins);
-    return inputsThatDiffer(asked, observed).flatMap((input) => {
-        if (origins[input] !== undefined)
-            return `${input} comes from ${origins[input]}`;
-        return (0,findings/* when */.z)(input === 'etcd-args', `${input} is not set`);
-    });
+	if ((0,plan_kind/* planKind */.yM)(plan) === 'bootstrap')
+		return bootstrapOriginNotes(origins);
+	return inputsThatDiffer(asked, observed).flatMap((input) => {
+		if (origins[input] !== undefined)
+			return `${input} comes from ${origins[input]}`;
+		return (0,findings/* when */.z)(input === 'etcd-args', `${input} is not set`);
+	});
 };
 const withOrigins = (plan, { asked, observed, origins }) => {
-    if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || asked.operation !== 'deploy')
-        return plan;
-    const notes = originNotes(plan, asked, observed, origins);
-    if (notes.length === 0)
-        return plan;
-    const noted = (step) => ({ ...step, notes: [...notes, ...(step.notes ?? [])] });
-    const { steps } = plan;
-    return { ...noted(plan), ...(steps && { steps: steps.map((step, at) => (at === 0 ? noted(step) : step)) }) };
+	if (!origins || plan.kind === 'blocked' || plan.stages.length === 0 || asked.operation !== 'deploy')
+		return plan;
+	const notes = originNotes(plan, asked, observed, origins);
+	if (notes.length === 0)
+		return plan;
+	const noted = (step) => ({ ...step, notes: [...notes, ...(step.notes ?? [])] });
+	const { steps } = plan;
+	return { ...noted(plan), ...(steps && { steps: steps.map((step, at) => (at === 0 ? noted(step) : step)) }) };
 };
 
 // EXTERNAL MODULE: ./src/plan/warnings/unfinished-turns.ts
@@ -709,25 +709,25 @@ var versions = __webpack_require__(80572);
 
 
 const releaseAdvice = (asked, observed, { plan, target }) => {
-    const version = asked.release.version || target.release.version;
-    const warning = (0,etcd/* releaseWarning */.SN)(version);
-    if (warning !== undefined)
-        return asked.release.version === '' ? warning : undefined;
-    const isNew = installs(plan, version) && !(0,versions/* servedVersions */.RI)(observed).includes(version);
-    return isNew ? describeMissingFixes(version) : undefined;
+	const version = asked.release.version || target.release.version;
+	const warning = (0,etcd/* releaseWarning */.SN)(version);
+	if (warning !== undefined)
+		return asked.release.version === '' ? warning : undefined;
+	const isNew = installs(plan, version) && !(0,versions/* servedVersions */.RI)(observed).includes(version);
+	return isNew ? describeMissingFixes(version) : undefined;
 };
 const installs = (plan, version) => plan.kind !== 'blocked' &&
-    (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version));
+	(0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'fetch' && stage.items.some((item) => item.version === version));
 const describeMissingFixes = (version) => {
-    const fixes = (0,upgrade_rules/* missingFixes */.Wj)(version);
-    if (fixes.length === 0)
-        return undefined;
-    const fixed = fixes
-        .map((fix) => fix.in[(0,cluster_version/* minorOf */.Hs)(version)])
-        .reduce((newest, patch) => ((0,cluster_version/* isDowngrade */.qk)([patch], newest) ? patch : newest));
-    return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ fault }) => fault).join('; ')}. ` +
-        `To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
-        `https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
+	const fixes = (0,upgrade_rules/* missingFixes */.Wj)(version);
+	if (fixes.length === 0)
+		return undefined;
+	const fixed = fixes
+		.map((fix) => fix.in[(0,cluster_version/* minorOf */.Hs)(version)])
+		.reduce((newest, patch) => ((0,cluster_version/* isDowngrade */.qk)([patch], newest) ? patch : newest));
+	return (`etcd ${version} lacks fixes for security or data safety: ${fixes.map(({ fault }) => fault).join('; ')}. ` +
+		`To get them, set version to ${fixed}. Its checksums are not built in, so also set archive-sha256 from ` +
+		`https://github.com/etcd-io/etcd/releases/download/v${fixed}/SHA256SUMS`);
 };
 
 ;// CONCATENATED MODULE: ./src/run/deploy/decide.ts
@@ -752,85 +752,85 @@ const planFrom = ({ inputs, startedAt }, observed) =>
 // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
 (0,make_plan/* planRun */.nY)(inputs.desired, observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
 const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) => {
-    const asked = run.inputs.desired;
-    const { plan, target } = planned;
-    if (plan.kind === 'blocked') {
-        publishPlan(run, observed, planned);
-        throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(done?.plan));
-    }
-    const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
-    const leftovers = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
-    if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
-        // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
-        for (const { title, reason } of (0,report_steps/* stageLines */.io)(leftovers))
-            run.ci.info(`${title}: ${reason}`);
-        run.ci.info('the rest is planned after that');
-        return decision;
-    }
-    if (done === undefined) {
-        const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
-        const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan });
-        if (!approved)
-            throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, asked);
-        return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true };
-    }
-    const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), done.remaining);
-    if (comparison.kind === 'as-shown') {
-        const limited = (0,deletions/* limitedToShown */.PR)(plan, comparison.match);
-        printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
-        return { plan: limited, target, remaining: comparison.remaining };
-    }
-    if (done.plan.openEnd === undefined)
-        for (const difference of comparison.differences)
-            run.ci.info(`not in the plan that was shown: ${difference}`);
-    publishPlan(run, observed, planned);
-    if (asked.expectPlan !== '')
-        throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, done.plan);
-    return { ...decision, isPublished: true };
+	const asked = run.inputs.desired;
+	const { plan, target } = planned;
+	if (plan.kind === 'blocked') {
+		publishPlan(run, observed, planned);
+		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(done?.plan));
+	}
+	const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
+	const leftovers = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
+	if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
+		// The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+		for (const { title, reason } of (0,report_steps/* stageLines */.io)(leftovers))
+			run.ci.info(`${title}: ${reason}`);
+		run.ci.info('the rest is planned after that');
+		return decision;
+	}
+	if (done === undefined) {
+		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
+		const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan });
+		if (!approved)
+			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, asked);
+		return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true };
+	}
+	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), done.remaining);
+	if (comparison.kind === 'as-shown') {
+		const limited = (0,deletions/* limitedToShown */.PR)(plan, comparison.match);
+		printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
+		return { plan: limited, target, remaining: comparison.remaining };
+	}
+	if (done.plan.openEnd === undefined)
+		for (const difference of comparison.differences)
+			run.ci.info(`not in the plan that was shown: ${difference}`);
+	publishPlan(run, observed, planned);
+	if (asked.expectPlan !== '')
+		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, done.plan);
+	return { ...decision, isPublished: true };
 };
 const printNextStep = ({ ci }, step) => {
-    if (step.stages.length === 0)
-        return ci.info(step.summary);
-    const summary = `continuing as planned: ${step.summary}`;
-    for (const line of (0,lines/* planLines */.HN)({ ...step, kind: 'ready', summary }))
-        ci.info(line);
-    for (const warning of (0,report_steps/* mergeSentences */.r2)(step.warnings ?? []))
-        ci.warning(warning);
+	if (step.stages.length === 0)
+		return ci.info(step.summary);
+	const summary = `continuing as planned: ${step.summary}`;
+	for (const line of (0,lines/* planLines */.HN)({ ...step, kind: 'ready', summary }))
+		ci.info(line);
+	for (const warning of (0,report_steps/* mergeSentences */.r2)(step.warnings ?? []))
+		ci.warning(warning);
 };
 const publishPlan = (run, observed, planned) => {
-    const { ci, inputs, progress, startedAt } = run;
-    const [{ target }, { desired: asked, origins }] = [planned, inputs];
-    const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, asked, observed), { asked, observed, origins });
-    progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
-    progress.recorded = (0,record/* recordFacts */.rO)(asked, observed, startedAt);
-    for (const line of planned.logLines)
-        ci.info(line);
-    const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
-    if (plan.kind === 'blocked' && origins?.['version'] && (0,upgrade/* staleVersionAdvice */.Gd)(asked.release.version, running))
-        ci.info(`version comes from ${origins['version']}`);
-    const advice = releaseAdvice(asked, observed, planned);
-    if (advice !== undefined)
-        ci.warning(advice);
-    if (plan.kind === 'blocked') {
-        for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(asked, observed))
-            ci.warning(warning);
-        return '';
-    }
-    const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info;
-    if (asked.mode !== 'plan')
-        print(plan.summary);
-    for (const line of (0,lines/* overviewLines */.rt)(plan, asked))
-        print(line);
-    // A deploy gives the warnings of a later step when it gets there.
-    const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
-    for (const warning of (0,report_steps/* mergeSentences */.r2)(steps.flatMap(({ warnings = [] }) => warnings)))
-        ci.warning(warning);
-    for (const line of (0,lines/* planDetailLines */.WV)(plan))
-        print(line);
-    const digest = (0,expected_plan/* digestOfRun */.R)(run, observed, { plan, target });
-    progress.planDigest = digest;
-    print(`plan digest: ${digest}`);
-    return digest;
+	const { ci, inputs, progress, startedAt } = run;
+	const [{ target }, { desired: asked, origins }] = [planned, inputs];
+	const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, asked, observed), { asked, observed, origins });
+	progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
+	progress.recorded = (0,record/* recordFacts */.rO)(asked, observed, startedAt);
+	for (const line of planned.logLines)
+		ci.info(line);
+	const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
+	if (plan.kind === 'blocked' && origins?.['version'] && (0,upgrade/* staleVersionAdvice */.Gd)(asked.release.version, running))
+		ci.info(`version comes from ${origins['version']}`);
+	const advice = releaseAdvice(asked, observed, planned);
+	if (advice !== undefined)
+		ci.warning(advice);
+	if (plan.kind === 'blocked') {
+		for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(asked, observed))
+			ci.warning(warning);
+		return '';
+	}
+	const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info;
+	if (asked.mode !== 'plan')
+		print(plan.summary);
+	for (const line of (0,lines/* overviewLines */.rt)(plan, asked))
+		print(line);
+	// A deploy gives the warnings of a later step when it gets there.
+	const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
+	for (const warning of (0,report_steps/* mergeSentences */.r2)(steps.flatMap(({ warnings = [] }) => warnings)))
+		ci.warning(warning);
+	for (const line of (0,lines/* planDetailLines */.WV)(plan))
+		print(line);
+	const digest = (0,expected_plan/* digestOfRun */.R)(run, observed, { plan, target });
+	progress.planDigest = digest;
+	print(`plan digest: ${digest}`);
+	return digest;
 };
 
 
@@ -859,31 +859,31 @@ var canonical_json = __webpack_require__(77552);
 ;// CONCATENATED MODULE: ./src/plan/steps/digest-origin.ts
 
 const digestOrigin = (given, release) => ({
-    release: (0,canonical_json/* hashOf */.q)(release),
-    version: (0,canonical_json/* hashOf */.q)(given.release.version),
-    hosts: (0,canonical_json/* hashOf */.q)([given.members.map(hostLine), given.leaving?.map(hostLine)]),
-    otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(given)),
+	release: (0,canonical_json/* hashOf */.q)(release),
+	version: (0,canonical_json/* hashOf */.q)(given.release.version),
+	hosts: (0,canonical_json/* hashOf */.q)([given.members.map(hostLine), given.leaving?.map(hostLine)]),
+	otherInputs: (0,canonical_json/* hashOf */.q)(otherInputs(given)),
 });
 const hostLine = ({ name, address, peer, listen }) => ({ name, address, peer, listen });
 const otherInputs = (given) => {
-    const { release, etcd, certificates, snapshot, restore } = given;
-    return {
-        operation: given.operation,
-        archives: [release.archiveSha256, release.downloadBaseUrl],
-        etcd: { ...etcd, clusterState: undefined },
-        certificates: { ...certificates, issuerPem: undefined, clients: undefined },
-        snapshot: { ...snapshot, download: undefined, encryptTo: undefined, verify: undefined },
-        // A file on the runner may have another path in each job.
-        restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
-        restore: [restore?.keys, restore?.overwrite, restore?.leases, given.cancelRestore],
-        layout: [given.layout, given.leftOut, given.ownLayout, given.moveData],
-        access: [given.tls, given.users, given.authentication],
-        members: [given.prune, given.force?.member],
-        removals: [given.removeOldDataMs, given.destroy?.removeData],
-        reboot: given.reboot?.when,
-        defrag: given.defrag,
-        stopAfter: given.stopAfter,
-    };
+	const { release, etcd, certificates, snapshot, restore } = given;
+	return {
+		operation: given.operation,
+		archives: [release.archiveSha256, release.downloadBaseUrl],
+		etcd: { ...etcd, clusterState: undefined },
+		certificates: { ...certificates, issuerPem: undefined, clients: undefined },
+		snapshot: { ...snapshot, download: undefined, encryptTo: undefined, verify: undefined },
+		// A file on the runner may have another path in each job.
+		restoreFrom: restore?.from.kind === 'file' ? 'file' : restore?.from,
+		restore: [restore?.keys, restore?.overwrite, restore?.leases, given.cancelRestore],
+		layout: [given.layout, given.leftOut, given.ownLayout, given.moveData],
+		access: [given.tls, given.users, given.authentication],
+		members: [given.prune, given.force?.member],
+		removals: [given.removeOldDataMs, given.destroy?.removeData],
+		reboot: given.reboot?.when,
+		defrag: given.defrag,
+		stopAfter: given.stopAfter,
+	};
 };
 
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
@@ -900,21 +900,21 @@ var plan_users = __webpack_require__(28112);
 
 const digestOfRun = ({ inputs, given }, { hosts }, { plan, target }) => (0,digest/* planDigest */.Gb)(plan, target, { asked: inputs.desired, hosts }, digestOrigin(given, package_0/* version */.rE));
 const approvedPlan = (run, observed, planned) => {
-    const { desired } = run.inputs;
-    if (desired.mode === 'plan' || desired.expectPlan === '')
-        return planned.plan;
-    const deletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
-        approvedWithoutPasswords(run, observed);
-    return deletions && (0,steps_deletions/* limitedTo */.sp)(planned.plan, deletions);
+	const { desired } = run.inputs;
+	if (desired.mode === 'plan' || desired.expectPlan === '')
+		return planned.plan;
+	const deletions = (0,approval/* approvedDeletions */.n)(desired.expectPlan, planned, desired, observed) ??
+		approvedWithoutPasswords(run, observed);
+	return deletions && (0,steps_deletions/* limitedTo */.sp)(planned.plan, deletions);
 };
 const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
-    const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
-    if (blind === undefined)
-        return undefined;
-    const { plan, target } = (0,make_plan/* planRun */.nY)(desired, blind, { now: startedAt });
-    return plan.kind === 'ready'
-        ? (0,approval/* approvedDeletions */.n)(desired.expectPlan, { plan, target }, desired, blind)
-        : undefined;
+	const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
+	if (blind === undefined)
+		return undefined;
+	const { plan, target } = (0,make_plan/* planRun */.nY)(desired, blind, { now: startedAt });
+	return plan.kind === 'ready'
+		? (0,approval/* approvedDeletions */.n)(desired.expectPlan, { plan, target }, desired, blind)
+		: undefined;
 };
 
 
@@ -972,40 +972,40 @@ var poll = __webpack_require__(99136);
 const METRICS_MS = 3000;
 const POLL_INTERVAL_MS = 250;
 const readPeerLinks = (endpoints, sites) => Promise.all(endpoints.map(async ({ name, memberId }) => {
-    const site = sites.find(({ member }) => member === name);
-    return {
-        name,
-        memberId,
-        peers: site && (await (0,loopback/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
-    };
+	const site = sites.find(({ member }) => member === name);
+	return {
+		name,
+		memberId,
+		peers: site && (await (0,loopback/* readMemberMetrics */.o9)(site, METRICS_MS)).peers,
+	};
 }));
 const requirePeerLinks = async (run, sites, first) => {
-    const { timeoutMs } = run.inputs.desired.health;
-    const endpoints = run.progress.verdict?.endpoints ?? [];
-    if (endpoints.length < 2)
-        return;
-    const siteOf = (name) => sites.find(({ member }) => member === name);
-    const unused = [first];
-    const observe = async () => (0,links/* withOpenStreams */.uR)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
-    const replies = await (0,poll/* pollUntil */.g)(observe, links/* areAllLinked */.Fe, {
-        timeoutMs,
-        everyMs: POLL_INTERVAL_MS,
-        signal: run.signal,
-    });
-    const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name);
-    if (withoutMetrics.length > 0) {
-        run.ci.info(`cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${(0,flags/* metricsPorts */.iV)(run.inputs.desired.etcd)[0]}`);
-    }
-    const dead = (0,peer_links/* deadLinks */.GK)(replies);
-    if (dead.length === 0)
-        return;
-    throw new failure/* Failure */.HR({
-        what: `not every member can reach every other one after ${(0,format/* formatDuration */.a3)(timeoutMs)} (health-timeout)`,
-        why: dead.map(peer_links/* describeDeadLink */.u5).join('; '),
-        state: 'every endpoint is healthy, but some will not be if another member goes down',
-        next: peer_links/* DEAD_LINK_ADVICE */.Fo,
-        member: dead[0]?.from,
-    });
+	const { timeoutMs } = run.inputs.desired.health;
+	const endpoints = run.progress.verdict?.endpoints ?? [];
+	if (endpoints.length < 2)
+		return;
+	const siteOf = (name) => sites.find(({ member }) => member === name);
+	const unused = [first];
+	const observe = async () => (0,links/* withOpenStreams */.uR)(await (unused.pop() ?? readPeerLinks(endpoints, sites)), siteOf);
+	const replies = await (0,poll/* pollUntil */.g)(observe, links/* areAllLinked */.Fe, {
+		timeoutMs,
+		everyMs: POLL_INTERVAL_MS,
+		signal: run.signal,
+	});
+	const withoutMetrics = replies.filter(({ peers }) => peers === undefined).map(({ name }) => name);
+	if (withoutMetrics.length > 0) {
+		run.ci.info(`cannot check whether ${withoutMetrics.join(', ')} can open connections to the other members: no metrics at port ${(0,flags/* metricsPorts */.iV)(run.inputs.desired.etcd)[0]}`);
+	}
+	const dead = (0,peer_links/* deadLinks */.GK)(replies);
+	if (dead.length === 0)
+		return;
+	throw new failure/* Failure */.HR({
+		what: `not every member can reach every other one after ${(0,format/* formatDuration */.a3)(timeoutMs)} (health-timeout)`,
+		why: dead.map(peer_links/* describeDeadLink */.u5).join('; '),
+		state: 'every endpoint is healthy, but some will not be if another member goes down',
+		next: peer_links/* DEAD_LINK_ADVICE */.Fo,
+		member: dead[0]?.from,
+	});
 };
 
 // EXTERNAL MODULE: ./src/run/health/raft-members.ts
@@ -1042,51 +1042,51 @@ var steps = __webpack_require__(70021);
 
 const verify_settings_METRICS_MS = 3000;
 const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) => {
-    // The hook may have edited the file.
-    if ((0,operations/* isRestartOperation */.fp)(operation) && roll.beforeMember !== '')
-        return undefined;
-    const adopted = observed.hosts.find(({ member }) => member === name)?.adopted;
-    if ((0,stage/* membersIn */.Jp)(plan.stages, 'restart', 'reboot').includes(name))
-        return adopted;
-    const lines = plan.units.find(({ member }) => member === name)?.config;
-    if (adopted === undefined || lines === undefined || !(0,stage/* membersIn */.Jp)(plan.stages, 'roll').includes(name))
-        return adopted?.configChangedSince ? undefined : adopted;
-    return { ...adopted, override: { config: { path: (0,places/* overridePaths */.zY)(adopted.layout).config, lines } } };
+	// The hook may have edited the file.
+	if ((0,operations/* isRestartOperation */.fp)(operation) && roll.beforeMember !== '')
+		return undefined;
+	const adopted = observed.hosts.find(({ member }) => member === name)?.adopted;
+	if ((0,stage/* membersIn */.Jp)(plan.stages, 'restart', 'reboot').includes(name))
+		return adopted;
+	const lines = plan.units.find(({ member }) => member === name)?.config;
+	if (adopted === undefined || lines === undefined || !(0,stage/* membersIn */.Jp)(plan.stages, 'roll').includes(name))
+		return adopted?.configChangedSince ? undefined : adopted;
+	return { ...adopted, override: { config: { path: (0,places/* overridePaths */.zY)(adopted.layout).config, lines } } };
 };
 const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
-    const { member } = site;
-    const [running, quotaBytes] = await Promise.all([
-        (0,network/* readRunningFacts */.je)(site).catch(() => undefined),
-        // Before 3.6, only the metrics have it.
-        endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,loopback/* readQuota */.$s)(site, verify_settings_METRICS_MS),
-    ]);
-    const adopted = adoptedFilesAfterStep(desired, step, member);
-    // Without its variables, a setting that one of them makes would seem to be ignored.
-    const settings = running?.environment?.process && (0,settings_settings/* knownSettings */.Xd)({ ...running, ...(adopted && { adopted }) });
-    // The plan of a deploy has warned already.
-    const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
-    return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
+	const { member } = site;
+	const [running, quotaBytes] = await Promise.all([
+		(0,network/* readRunningFacts */.je)(site).catch(() => undefined),
+		// Before 3.6, only the metrics have it.
+		endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,loopback/* readQuota */.$s)(site, verify_settings_METRICS_MS),
+	]);
+	const adopted = adoptedFilesAfterStep(desired, step, member);
+	// Without its variables, a setting that one of them makes would seem to be ignored.
+	const settings = running?.environment?.process && (0,settings_settings/* knownSettings */.Xd)({ ...running, ...(adopted && { adopted }) });
+	// The plan of a deploy has warned already.
+	const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
+	return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
 const requireSettingsInForce = ({ ci, progress }, effects) => {
-    const sentences = (pick) => (0,steps/* mergeSentences */.r2)(effects.flatMap((one) => pick(one).map((text) => (0,member_sentence/* ofMember */.mB)(one.member, text))));
-    const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`));
-    for (const note of notes)
-        ci.info(note);
-    if (progress.verdict && notes.length > 0)
-        progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
-    for (const warning of sentences(({ warnings }) => warnings))
-        ci.warning(warning);
-    const failed = effects.filter(({ faults }) => faults.length > 0);
-    if (failed.length === 0)
-        return;
-    throw new failure/* Failure */.HR({
-        what: 'a setting is not in effect',
-        why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
-        state: 'the changes were made, and every endpoint is healthy',
-        next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
-        kinds: (0,failure/* kindsOf */.tG)(failed.flatMap(({ faults }) => faults)),
-        member: failed[0]?.member,
-    });
+	const sentences = (pick) => (0,steps/* mergeSentences */.r2)(effects.flatMap((one) => pick(one).map((text) => (0,member_sentence/* ofMember */.mB)(one.member, text))));
+	const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`));
+	for (const note of notes)
+		ci.info(note);
+	if (progress.verdict && notes.length > 0)
+		progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
+	for (const warning of sentences(({ warnings }) => warnings))
+		ci.warning(warning);
+	const failed = effects.filter(({ faults }) => faults.length > 0);
+	if (failed.length === 0)
+		return;
+	throw new failure/* Failure */.HR({
+		what: 'a setting is not in effect',
+		why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
+		state: 'the changes were made, and every endpoint is healthy',
+		next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
+		kinds: (0,failure/* kindsOf */.tG)(failed.flatMap(({ faults }) => faults)),
+		member: failed[0]?.member,
+	});
 };
 
 ;// CONCATENATED MODULE: ./src/run/deploy/final-checks.ts
@@ -1105,69 +1105,69 @@ const requireSettingsInForce = ({ ci, progress }, effects) => {
 
 
 const rollComparison = ({ progress, inputs }, { stages }) => {
-    const last = progress.phases?.at(-1);
-    return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
-        last?.phase === 'compare data' &&
-        last.ok
-        ? { matching: inputs.desired.members.map(({ name }) => name) }
-        : undefined;
+	const last = progress.phases?.at(-1);
+	return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
+		last?.phase === 'compare data' &&
+		last.ok
+		? { matching: inputs.desired.members.map(({ name }) => name) }
+		: undefined;
 };
 const changesTlsFiles = ({ stages }) => (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
 const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
-    const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
-    const sites = all.filter(isMember);
-    // These are slow and independent of the verdict, so they are read while the data is compared.
-    let replies;
-    let certificates;
-    let effects;
-    const verify = async () => {
-        // Each member's metrics are asked for its peers and, before 3.6, for its quota.
-        const connected = (0,plan_kind/* touchesMembers */.Zt)(plan) ? sites.map((site) => (0,loopback/* connectedAhead */.hw)(site, 2)) : sites;
-        const startOtherReads = ({ endpoints }) => {
-            // A plan with nothing before its verdict may end a run whose earlier steps have started members.
-            if ((0,plan_kind/* touchesMembers */.Zt)(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-                effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints);
-            if (plan.stages.length === 0)
-                return;
-            replies = readPeerLinks(endpoints, connected);
-            if (!changesTlsFiles(plan))
-                return;
-            certificates = (0,expiry/* readMemberPems */.Oq)(sites);
-            // `close` gets the error. If the verdict fails, nothing awaits this promise.
-            certificates.catch(() => undefined);
-        };
-        const early = plan.stages.length === 0 ? await readAhead?.take() : undefined;
-        const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
-            ...(plan.stages.length === 0
-                ? { first: early?.probe, compared: (0,data/* observedComparison */.KQ)(observed) }
-                : { compared: rollComparison(run, plan) }),
-            details: async ({ verdict }) => {
-                startOtherReads(verdict);
-                return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
-            },
-        });
-        const openTimer = () => (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites);
-        await (0,check/* gateOnHealth */.zf)(run, {
-            ...collector,
-            earlyReads: early?.latencies,
-            // After early reads, a second set of connections is needed only if the first probe fails.
-            timeReads: early?.latencies ? (...args) => openTimer()(...args) : openTimer(),
-        });
-        // If no member was started or got a new certificate, the plan has already warned about missing links.
-        if ((0,plan_kind/* touchesMembers */.Zt)(plan))
-            await requirePeerLinks(run, sites, replies);
-        requireSettingsInForce(run, (await effects) ?? []);
-    };
-    const close = async () => {
-        if (plan.stages.length === 0)
-            await verify();
-        (0,expiry/* noteCertificateDays */.fg)(run, (await certificates) ??
-            observed.hosts
-                .filter(isMember)
-                .map((host) => (0,expiry/* observedPems */.EG)(host, sites.find(({ member }) => member === host.member)?.discovery)));
-        await (0,commit_latency/* probeCommits */.t)(run, sites, (0,etcdctl/* requestTimeoutMs */.Hl)(run.inputs.desired, observed.hosts));
-    };
-    return { verify, close };
+	const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
+	const sites = all.filter(isMember);
+	// These are slow and independent of the verdict, so they are read while the data is compared.
+	let replies;
+	let certificates;
+	let effects;
+	const verify = async () => {
+		// Each member's metrics are asked for its peers and, before 3.6, for its quota.
+		const connected = (0,plan_kind/* touchesMembers */.Zt)(plan) ? sites.map((site) => (0,loopback/* connectedAhead */.hw)(site, 2)) : sites;
+		const startOtherReads = ({ endpoints }) => {
+			// A plan with nothing before its verdict may end a run whose earlier steps have started members.
+			if ((0,plan_kind/* touchesMembers */.Zt)(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
+				effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints);
+			if (plan.stages.length === 0)
+				return;
+			replies = readPeerLinks(endpoints, connected);
+			if (!changesTlsFiles(plan))
+				return;
+			certificates = (0,expiry/* readMemberPems */.Oq)(sites);
+			// `close` gets the error. If the verdict fails, nothing awaits this promise.
+			certificates.catch(() => undefined);
+		};
+		const early = plan.stages.length === 0 ? await readAhead?.take() : undefined;
+		const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
+			...(plan.stages.length === 0
+				? { first: early?.probe, compared: (0,data/* observedComparison */.KQ)(observed) }
+				: { compared: rollComparison(run, plan) }),
+			details: async ({ verdict }) => {
+				startOtherReads(verdict);
+				return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
+			},
+		});
+		const openTimer = () => (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites);
+		await (0,check/* gateOnHealth */.zf)(run, {
+			...collector,
+			earlyReads: early?.latencies,
+			// After early reads, a second set of connections is needed only if the first probe fails.
+			timeReads: early?.latencies ? (...args) => openTimer()(...args) : openTimer(),
+		});
+		// If no member was started or got a new certificate, the plan has already warned about missing links.
+		if ((0,plan_kind/* touchesMembers */.Zt)(plan))
+			await requirePeerLinks(run, sites, replies);
+		requireSettingsInForce(run, (await effects) ?? []);
+	};
+	const close = async () => {
+		if (plan.stages.length === 0)
+			await verify();
+		(0,expiry/* noteCertificateDays */.fg)(run, (await certificates) ??
+			observed.hosts
+				.filter(isMember)
+				.map((host) => (0,expiry/* observedPems */.EG)(host, sites.find(({ member }) => member === host.member)?.discovery)));
+		await (0,commit_latency/* probeCommits */.t)(run, sites, (0,etcdctl/* requestTimeoutMs */.Hl)(run.inputs.desired, observed.hosts));
+	};
+	return { verify, close };
 };
 
 
@@ -1208,118 +1208,118 @@ const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
 
 
 const withCluster = (asked, work) => {
-    const { operation, mode } = asked.inputs.desired;
-    // Only the service and its files show whether a member would start again.
-    if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
-        return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(asked, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
-    }
-    return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(asked, (sessions, cleanupSessions) => {
-        const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(asked, sessions);
-        const observeCluster = () => asked.part(TITLE, async () => {
-            const { desired, ...found } = await find();
-            const { sites, readAhead } = found;
-            const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
-            logHosts(asked, observed);
-            logCluster(asked, observed);
-            return {
-                run: (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .runFor */ .PJ)(asked, desired),
-                sites,
-                cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
-                observed,
-                readAhead,
-            };
-        });
-        const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
-        return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work);
-    });
+	const { operation, mode } = asked.inputs.desired;
+	// Only the service and its files show whether a member would start again.
+	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
+		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(asked, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+	}
+	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(asked, (sessions, cleanupSessions) => {
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(asked, sessions);
+		const observeCluster = () => asked.part(TITLE, async () => {
+			const { desired, ...found } = await find();
+			const { sites, readAhead } = found;
+			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
+			logHosts(asked, observed);
+			logCluster(asked, observed);
+			return {
+				run: (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .runFor */ .PJ)(asked, desired),
+				sites,
+				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
+				observed,
+				readAhead,
+			};
+		});
+		const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
+		return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work);
+	});
 };
 const TITLE = 'Inspect the hosts';
 const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locksOf */ .aZ)({ desired: run.inputs.desired, sites });
 const lockNames = (lockable) => requiredLocks(lockable)
-    .map(({ serviceName }) => serviceName)
-    .join();
+	.map(({ serviceName }) => serviceName)
+	.join();
 const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
-    const state = { wasLocked: false };
-    const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
-        state.wasLocked = true;
-        const first = await observeCluster();
-        if (lockNames(first) !== lockNames(guess))
-            return first;
-        const unused = [first];
-        await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
-        return undefined;
-    }).catch(async (error) => {
-        // If only a port names the cluster, the lock that was refused may be that of another one.
-        const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces;
-        if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined)
-            throw error;
-        const unlocked = await observeCluster();
-        if (lockNames(unlocked) === lockNames(guess))
-            throw error;
-        return unlocked;
-    });
-    if (better === undefined)
-        return;
-    if (isFirstGuess)
-        return workLocked(better, observeCluster, work, false);
-    throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
-        what: 'the service that runs the members changed during this run',
-        state: 'this run changed nothing',
-        ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryWithOtherInputs */ .OC)('set service-name'),
-    });
+	const state = { wasLocked: false };
+	const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+		state.wasLocked = true;
+		const first = await observeCluster();
+		if (lockNames(first) !== lockNames(guess))
+			return first;
+		const unused = [first];
+		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
+		return undefined;
+	}).catch(async (error) => {
+		// If only a port names the cluster, the lock that was refused may be that of another one.
+		const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces;
+		if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined)
+			throw error;
+		const unlocked = await observeCluster();
+		if (lockNames(unlocked) === lockNames(guess))
+			throw error;
+		return unlocked;
+	});
+	if (better === undefined)
+		return;
+	if (isFirstGuess)
+		return workLocked(better, observeCluster, work, false);
+	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+		what: 'the service that runs the members changed during this run',
+		state: 'this run changed nothing',
+		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryWithOtherInputs */ .OC)('set service-name'),
+	});
 };
 const observeHosts = (run, sites) => run.part(TITLE, async () => {
-    const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_3__/* .observe */ .lB)(run.inputs.desired, sites);
-    // Found members were described when they were found.
-    if (!sites.some(({ discovery }) => discovery))
-        logHosts(run, observed);
-    logCluster(run, observed);
-    return observed;
+	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_3__/* .observe */ .lB)(run.inputs.desired, sites);
+	// Found members were described when they were found.
+	if (!sites.some(({ discovery }) => discovery))
+		logHosts(run, observed);
+	logCluster(run, observed);
+	return observed;
 });
 const NOTABLE_SKEW_MS = 1000;
 const logHosts = ({ ci }, { hosts }) => {
-    for (const host of hosts) {
-        const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
-        const runs = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
-        const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
-        const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
-        const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
-        if (runs && !isSkewed)
-            ci.debug(line);
-        else
-            ci.info(line);
-    }
+	for (const host of hosts) {
+		const { member, runBy, service, hasMemberData, clockSkewMs, clockErrorMs } = host;
+		const runs = runBy === undefined ? service.activeState === 'active' && hasMemberData : Boolean(host.process);
+		const isSkewed = Math.abs(clockSkewMs) - clockErrorMs >= NOTABLE_SKEW_MS;
+		const offset = `clock ${clockSkewMs < 0 ? 'behind' : 'ahead'} by ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(Math.abs(clockSkewMs))}`;
+		const line = `${member}: ${summarizeHost(host)}${isSkewed || ci.debugging ? `, ${offset}` : ''}`;
+		if (runs && !isSkewed)
+			ci.debug(line);
+		else
+			ci.info(line);
+	}
 };
 const logCluster = ({ ci, progress }, observed) => {
-    progress.before ??= observed.cluster?.statuses;
-    for (const line of clusterLines(observed))
-        ci.info(line);
+	progress.before ??= observed.cluster?.statuses;
+	for (const line of clusterLines(observed))
+		ci.info(line);
 };
 const clusterLines = ({ cluster, silent = [], }) => {
-    const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
-    const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found';
-    const without = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
-    return [
-        ...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
-        cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : without,
-    ];
+	const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
+	const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found';
+	const without = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
+	return [
+		...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
+		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : without,
+	];
 };
 const describeMissingData = (host) => host.moving
-    ? 'its data is being moved'
-    : (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host)
-        ? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
-        : 'no data';
+	? 'its data is being moved'
+	: (0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .holdsDataOfUnit */ .g8)(host)
+		? `its unit has the data in ${(0,_plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir}`
+		: 'no data';
 const summarizeHost = (host) => {
-    const { machine, service, binaries, hasMemberData, adopted, runBy } = host;
-    if (runBy !== undefined)
-        return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`;
-    return [
-        machine,
-        binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
-        service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
-        ...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
-        hasMemberData ? 'member data' : describeMissingData(host),
-    ].join(', ');
+	const { machine, service, binaries, hasMemberData, adopted, runBy } = host;
+	if (runBy !== undefined)
+		return `${machine}, ${runBy}, ${host.process ? 'running' : 'stopped'}`;
+	return [
+		machine,
+		binaries.etcd ? `etcd ${binaries.etcd.version || '(does not run)'}` : 'no etcd',
+		service.loadState === 'not-found' ? 'no service' : `service ${service.activeState}`,
+		...(adopted ? [`started by ${adopted.units[0]?.path}`] : []),
+		hasMemberData ? 'member data' : describeMissingData(host),
+	].join(', ');
 };
 
 
@@ -1327,4 +1327,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

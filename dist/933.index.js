@@ -10,8 +10,8 @@ exports.modules = {
 /* harmony export */   H: function() { return /* binding */ remembered; }
 /* harmony export */ });
 const remembered = (make) => {
-    const made = new Map();
-    return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key);
+	const made = new Map();
+	return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key);
 };
 
 
@@ -89,188 +89,188 @@ var format = __webpack_require__(56622);
 const STATES = ['red', 'yellow', 'green'];
 const DAY_MS = 86_400_000;
 const makeOverview = (expected, reports, now) => {
-    const byCluster = new Map(expected.map(({ name }) => [name, []]));
-    for (const summaries of reports.summaries.toSorted((a, b) => b.at - a.at))
-        byCluster.get(summaries.cluster)?.push(summaries);
-    const rows = expected.map((cluster) => judgeByReports(cluster, byCluster.get(cluster.name) ?? [], now));
-    const rank = ({ state, health }) => 2 * STATES.indexOf(state) + (health?.healthy === false ? 0 : 1);
-    return {
-        at: (0,format/* formatTimestamp */.Ey)(now),
-        clusters: rows.sort((a, b) => rank(a) - rank(b)),
-        unreadable: reports.unreadable,
-    };
+	const byCluster = new Map(expected.map(({ name }) => [name, []]));
+	for (const summaries of reports.summaries.toSorted((a, b) => b.at - a.at))
+		byCluster.get(summaries.cluster)?.push(summaries);
+	const rows = expected.map((cluster) => judgeByReports(cluster, byCluster.get(cluster.name) ?? [], now));
+	const rank = ({ state, health }) => 2 * STATES.indexOf(state) + (health?.healthy === false ? 0 : 1);
+	return {
+		at: (0,format/* formatTimestamp */.Ey)(now),
+		clusters: rows.sort((a, b) => rank(a) - rank(b)),
+		unreadable: reports.unreadable,
+	};
 };
 const standingReports = (newestFirst) => {
-    const seen = new Set();
-    let isHealthySince = false;
-    return newestFirst.filter(({ operation: word, health }) => {
-        const { operation } = (0,operations/* operationAndMode */.SQ)(word);
-        const isCured = isHealthySince && health?.healthy === false && !operations/* OPERATIONS */.xb[operation].reportsChange;
-        const isReplaced = seen.has(word) || ((0,operations/* isPlanOnly */.Mr)(word) && seen.has(operation));
-        seen.add(word);
-        isHealthySince ||= health?.healthy === true;
-        return !isReplaced && !isCured;
-    });
+	const seen = new Set();
+	let isHealthySince = false;
+	return newestFirst.filter(({ operation: word, health }) => {
+		const { operation } = (0,operations/* operationAndMode */.SQ)(word);
+		const isCured = isHealthySince && health?.healthy === false && !operations/* OPERATIONS */.xb[operation].reportsChange;
+		const isReplaced = seen.has(word) || ((0,operations/* isPlanOnly */.Mr)(word) && seen.has(operation));
+		seen.add(word);
+		isHealthySince ||= health?.healthy === true;
+		return !isReplaced && !isCured;
+	});
 };
 const judgeByReports = ({ name, wave, problem }, reports, now) => {
-    const standing = standingReports(reports);
-    const telling = (fact) => reports.find((summaries) => summaries[fact] !== undefined);
-    // What was seen before the last change is no longer true.
-    const current = (fact) => reports.find((summaries) => summaries[fact] !== undefined || summaries.changed);
-    const health = current('health')?.health;
-    const versions = current('versions')?.versions;
-    const size = telling('size')?.size;
-    const days = certificateDaysAt(telling('certificateDays'), now);
-    const deployed = reports.find(({ operation }) => (0,operations/* operationAndMode */.SQ)(operation).operation === 'deploy');
-    const drift = driftOf(deployed);
-    const backup = newestBackupOf(reports);
-    const failures = standing.flatMap(({ operation, failure }) => failure === undefined ? [] : `${operation} failed: ${failure}`);
-    const problems = [
-        ...(problem === undefined
-            ? (0,findings/* when */.z)(reports.length === 0, 'there is no report: its run did not start, or did not end')
-            : [problem]),
-        ...failures,
-        ...(0,findings/* when */.z)(failures.length === 0 && health?.healthy === false, 'it is not healthy'),
-        ...(0,findings/* when */.z)(days !== undefined && days < 0, 'a certificate has expired'),
-    ];
-    const concerns = [
-        ...(0,findings/* when */.z)(health === undefined && reports.length > 0, 'no run has checked its health'),
-        ...(0,findings/* when */.z)(drift === 'changes', `deploy would change it: ${deployed?.plan?.summary}`),
-        ...(0,findings/* when */.z)((versions?.length ?? 0) > 1, 'its members run different releases'),
-        ...(days !== undefined && days >= 0 && days < health_status/* RENEWAL_DUE_DAYS */.k
-            ? [`a certificate expires in ${(0,src_text/* count */.U9)(days, 'day')}`]
-            : []),
-        ...(0,findings/* when */.z)(backup === 'none', 'there is no snapshot on its hosts'),
-        ...(0,findings/* when */.z)(size !== undefined && (0,sizes/* isNearQuota */.Bw)(size.bytes, size.quota), 'its database is near the quota'),
-        ...(current('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
-    ];
-    return {
-        name,
-        wave,
-        state: problems.length > 0 ? 'red' : concerns.length > 0 ? 'yellow' : 'green',
-        problems,
-        concerns,
-        warnings: [...new Set(standing.flatMap(({ warnings }) => warnings))],
-        versions: versions ?? null,
-        health: health ?? null,
-        drift,
-        certificateDaysLeft: days ?? null,
-        backup,
-        size: size ?? null,
-        reportedAt: reports[0] ? (0,format/* formatTimestamp */.Ey)(new Date(reports[0].at)) : null,
-        runUrl: reports[0]?.runUrl ?? null,
-    };
+	const standing = standingReports(reports);
+	const telling = (fact) => reports.find((summaries) => summaries[fact] !== undefined);
+	// What was seen before the last change is no longer true.
+	const current = (fact) => reports.find((summaries) => summaries[fact] !== undefined || summaries.changed);
+	const health = current('health')?.health;
+	const versions = current('versions')?.versions;
+	const size = telling('size')?.size;
+	const days = certificateDaysAt(telling('certificateDays'), now);
+	const deployed = reports.find(({ operation }) => (0,operations/* operationAndMode */.SQ)(operation).operation === 'deploy');
+	const drift = driftOf(deployed);
+	const backup = newestBackupOf(reports);
+	const failures = standing.flatMap(({ operation, failure }) => failure === undefined ? [] : `${operation} failed: ${failure}`);
+	const problems = [
+		...(problem === undefined
+			? (0,findings/* when */.z)(reports.length === 0, 'there is no report: its run did not start, or did not end')
+			: [problem]),
+		...failures,
+		...(0,findings/* when */.z)(failures.length === 0 && health?.healthy === false, 'it is not healthy'),
+		...(0,findings/* when */.z)(days !== undefined && days < 0, 'a certificate has expired'),
+	];
+	const concerns = [
+		...(0,findings/* when */.z)(health === undefined && reports.length > 0, 'no run has checked its health'),
+		...(0,findings/* when */.z)(drift === 'changes', `deploy would change it: ${deployed?.plan?.summary}`),
+		...(0,findings/* when */.z)((versions?.length ?? 0) > 1, 'its members run different releases'),
+		...(days !== undefined && days >= 0 && days < health_status/* RENEWAL_DUE_DAYS */.k
+			? [`a certificate expires in ${(0,src_text/* count */.U9)(days, 'day')}`]
+			: []),
+		...(0,findings/* when */.z)(backup === 'none', 'there is no snapshot on its hosts'),
+		...(0,findings/* when */.z)(size !== undefined && (0,sizes/* isNearQuota */.Bw)(size.bytes, size.quota), 'its database is near the quota'),
+		...(current('causes')?.causes ?? []).map((cause) => `diagnose found that ${cause}`),
+	];
+	return {
+		name,
+		wave,
+		state: problems.length > 0 ? 'red' : concerns.length > 0 ? 'yellow' : 'green',
+		problems,
+		concerns,
+		warnings: [...new Set(standing.flatMap(({ warnings }) => warnings))],
+		versions: versions ?? null,
+		health: health ?? null,
+		drift,
+		certificateDaysLeft: days ?? null,
+		backup,
+		size: size ?? null,
+		reportedAt: reports[0] ? (0,format/* formatTimestamp */.Ey)(new Date(reports[0].at)) : null,
+		runUrl: reports[0]?.runUrl ?? null,
+	};
 };
 const certificateDaysAt = (summaries, now) => summaries?.certificateDays === undefined
-    ? undefined
-    : summaries.certificateDays - Math.max(0, Math.floor((now.getTime() - summaries.at) / DAY_MS));
+	? undefined
+	: summaries.certificateDays - Math.max(0, Math.floor((now.getTime() - summaries.at) / DAY_MS));
 const driftOf = (summaries) => {
-    if (summaries?.plan === undefined)
-        return null;
-    if (summaries.plan.kind === 'blocked')
-        return 'refused';
-    if (summaries.plan.kind === 'none')
-        return 'none';
-    if ((0,operations/* isPlanOnly */.Mr)(summaries.operation))
-        return 'changes';
-    return summaries.failure === undefined ? 'none' : null;
+	if (summaries?.plan === undefined)
+		return null;
+	if (summaries.plan.kind === 'blocked')
+		return 'refused';
+	if (summaries.plan.kind === 'none')
+		return 'none';
+	if ((0,operations/* isPlanOnly */.Mr)(summaries.operation))
+		return 'changes';
+	return summaries.failure === undefined ? 'none' : null;
 };
 const newestBackupOf = (reports) => {
-    const times = reports.flatMap(({ backupAt }) => (typeof backupAt === 'number' ? backupAt : []));
-    if (times.length > 0)
-        return (0,format/* formatTimestamp */.Ey)(new Date(times.reduce((a, b) => Math.max(a, b))));
-    return reports.some(({ backupAt }) => backupAt === 'none') ? 'none' : null;
+	const times = reports.flatMap(({ backupAt }) => (typeof backupAt === 'number' ? backupAt : []));
+	if (times.length > 0)
+		return (0,format/* formatTimestamp */.Ey)(new Date(times.reduce((a, b) => Math.max(a, b))));
+	return reports.some(({ backupAt }) => backupAt === 'none') ? 'none' : null;
 };
 const overviewHeadline = ({ clusters, unreadable }) => {
-    const counts = STATES.flatMap((state) => {
-        const { length } = clusters.filter((row) => row.state === state);
-        return length === 0 ? [] : `${length} ${state}`;
-    });
-    const unread = unreadable.length === 0 ? '' : `; ${(0,src_text/* count */.U9)(unreadable.length, 'report')} cannot be used`;
-    return `${(0,src_text/* count */.U9)(clusters.length, 'cluster')}: ${counts.join(', ')}${unread}`;
+	const counts = STATES.flatMap((state) => {
+		const { length } = clusters.filter((row) => row.state === state);
+		return length === 0 ? [] : `${length} ${state}`;
+	});
+	const unread = unreadable.length === 0 ? '' : `; ${(0,src_text/* count */.U9)(unreadable.length, 'report')} cannot be used`;
+	return `${(0,src_text/* count */.U9)(clusters.length, 'cluster')}: ${counts.join(', ')}${unread}`;
 };
 const MAX_ITEMS = 20;
 const overviewFailure = (overview) => {
-    const items = problemItems(overview);
-    if (items.length === 0)
-        return undefined;
-    const more = items.length > MAX_ITEMS ? [`and ${items.length - MAX_ITEMS} more`] : [];
-    return new src_failure/* Failure */.HR({ what: overviewHeadline(overview), each: [...items.slice(0, MAX_ITEMS), ...more] });
+	const items = problemItems(overview);
+	if (items.length === 0)
+		return undefined;
+	const more = items.length > MAX_ITEMS ? [`and ${items.length - MAX_ITEMS} more`] : [];
+	return new src_failure/* Failure */.HR({ what: overviewHeadline(overview), each: [...items.slice(0, MAX_ITEMS), ...more] });
 };
 const problemItems = ({ clusters, unreadable }) => [
-    ...sharedSentences(clusters, 'problems'),
-    ...unreadable.map(({ path, why }) => `${path} cannot be used: ${why}`),
+	...sharedSentences(clusters, 'problems'),
+	...unreadable.map(({ path, why }) => `${path} cannot be used: ${why}`),
 ];
 const someClusters = (names, shown = 5) => names.length <= shown + 1
-    ? names.join(', ')
-    : `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
+	? names.join(', ')
+	: `${names.slice(0, shown).join(', ')} and ${names.length - shown} more`;
 const sharedSentences = (rows, kind) => {
-    const about = new Map();
-    for (const row of rows)
-        for (const sentence of row[kind])
-            if (about.get(sentence)?.push(row.name) === undefined)
-                about.set(sentence, [row.name]);
-    return [...about].map(([sentence, names]) => `${someClusters(names)}: ${sentence}`);
+	const about = new Map();
+	for (const row of rows)
+		for (const sentence of row[kind])
+			if (about.get(sentence)?.push(row.name) === undefined)
+				about.set(sentence, [row.name]);
+	return [...about].map(([sentence, names]) => `${someClusters(names)}: ${sentence}`);
 };
 const HEAD = ['Cluster', 'Wave', 'Version', 'Health', 'Drift', 'Certificate', 'Backup', 'Size', 'Reported'];
 const UNTOLD = 'unknown';
 const quotaShare = (size) => size?.quota ? ` (${Math.floor((100 * size.bytes) / size.quota)} %)` : '';
 const overviewCells = (row, now) => {
-    const { health, certificateDaysLeft: days, backup, size } = row;
-    const ago = (time) => `${(0,format/* formatAge */.nV)(Math.max(0, Date.parse(now) - Date.parse(time)))} ago`;
-    return [
-        row.name,
-        String(row.wave),
-        row.versions?.join(', ') ?? UNTOLD,
-        health ? `${health.healthy ? 'healthy' : 'unhealthy'} ${health.well}/${health.all}` : UNTOLD,
-        row.drift ?? UNTOLD,
-        days === null ? UNTOLD : days < 0 ? 'expired' : (0,src_text/* count */.U9)(days, 'day'),
-        backup === null ? UNTOLD : backup === 'none' ? backup : ago(backup),
-        size ? `${(0,sizes/* inMebibytes */.Ko)(size.bytes)}${quotaShare(size)}` : UNTOLD,
-        row.reportedAt === null ? 'never' : ago(row.reportedAt),
-    ];
+	const { health, certificateDaysLeft: days, backup, size } = row;
+	const ago = (time) => `${(0,format/* formatAge */.nV)(Math.max(0, Date.parse(now) - Date.parse(time)))} ago`;
+	return [
+		row.name,
+		String(row.wave),
+		row.versions?.join(', ') ?? UNTOLD,
+		health ? `${health.healthy ? 'healthy' : 'unhealthy'} ${health.well}/${health.all}` : UNTOLD,
+		row.drift ?? UNTOLD,
+		days === null ? UNTOLD : days < 0 ? 'expired' : (0,src_text/* count */.U9)(days, 'day'),
+		backup === null ? UNTOLD : backup === 'none' ? backup : ago(backup),
+		size ? `${(0,sizes/* inMebibytes */.Ko)(size.bytes)}${quotaShare(size)}` : UNTOLD,
+		row.reportedAt === null ? 'never' : ago(row.reportedAt),
+	];
 };
 const RECENT_MS = 600_000;
 const compactCells = (row, now) => {
-    const { health, certificateDaysLeft: days, backup, size, reportedAt } = row;
-    const age = (time) => Math.max(0, Date.parse(now) - Date.parse(time));
-    const ago = (time) => `${(0,format/* formatAge */.nV)(age(time)).split(' ', 2).join(' ')} ago`;
-    return {
-        State: row.state,
-        Cluster: row.name,
-        Wave: String(row.wave),
-        Version: row.versions?.join(', ') ?? null,
-        Health: health && `${health.healthy ? 'ok' : 'bad'} ${health.well}/${health.all}`,
-        Drift: row.drift,
-        Cert: days === null ? null : days < 0 ? 'expired' : `${days} d`,
-        Backup: backup === null || backup === 'none' ? backup : ago(backup),
-        Size: size && `${(0,sizes/* shortSize */.Q$)(size.bytes)}${quotaShare(size)}`,
-        Reported: reportedAt === null ? 'never' : age(reportedAt) < RECENT_MS ? 'recently' : ago(reportedAt),
-    };
+	const { health, certificateDaysLeft: days, backup, size, reportedAt } = row;
+	const age = (time) => Math.max(0, Date.parse(now) - Date.parse(time));
+	const ago = (time) => `${(0,format/* formatAge */.nV)(age(time)).split(' ', 2).join(' ')} ago`;
+	return {
+		State: row.state,
+		Cluster: row.name,
+		Wave: String(row.wave),
+		Version: row.versions?.join(', ') ?? null,
+		Health: health && `${health.healthy ? 'ok' : 'bad'} ${health.well}/${health.all}`,
+		Drift: row.drift,
+		Cert: days === null ? null : days < 0 ? 'expired' : `${days} d`,
+		Backup: backup === null || backup === 'none' ? backup : ago(backup),
+		Size: size && `${(0,sizes/* shortSize */.Q$)(size.bytes)}${quotaShare(size)}`,
+		Reported: reportedAt === null ? 'never' : age(reportedAt) < RECENT_MS ? 'recently' : ago(reportedAt),
+	};
 };
 const overviewLines = ({ clusters, at }) => {
-    const rows = clusters.map((row) => compactCells(row, at));
-    const heading = Object.keys(rows[0] ?? {}).filter((title) => rows.some((row) => row[title] !== (title === 'Reported' ? 'recently' : null)));
-    return [
-        ...(0,columns/* alignedColumns */.u)(heading, rows.map((row) => heading.map((title) => row[title] ?? '?'))),
-        ...sharedSentences(clusters, 'concerns').map((sentence) => `note: ${(0,src_text/* visibleLine */.P8)(sentence)}`),
-    ];
+	const rows = clusters.map((row) => compactCells(row, at));
+	const heading = Object.keys(rows[0] ?? {}).filter((title) => rows.some((row) => row[title] !== (title === 'Reported' ? 'recently' : null)));
+	return [
+		...(0,columns/* alignedColumns */.u)(heading, rows.map((row) => heading.map((title) => row[title] ?? '?'))),
+		...sharedSentences(clusters, 'concerns').map((sentence) => `note: ${(0,src_text/* visibleLine */.P8)(sentence)}`),
+	];
 };
 const LIGHTS = { red: '\ud83d\udd34', yellow: '\ud83d\udfe1', green: '\ud83d\udfe2' };
 const MAX_PAGE_BYTES = 900 * 1024;
 const overviewPage = (overview) => {
-    const { clusters, at } = overview;
-    const problems = problemItems(overview);
-    const section = (title, items) => items.length === 0 ? [] : [{ ...(0,markdown/* list */.p_)(items), before: [`### ${title}`, ''] }];
-    const rows = clusters.map((row) => [`${LIGHTS[row.state]} ${row.state}`, ...overviewCells(row, at)]);
-    return (0,markdown/* layOut */.v8)([
-        (0,markdown/* block */.om)(`## ${problems.length > 0 ? '\u274c' : '\u2705'} etcd: ${(0,markdown/* escapeMarkdown */.FV)(overviewHeadline(overview))}`),
-        (0,markdown/* table */.tp)(['State', ...HEAD], rows),
-        ...section('Problems', problems),
-        ...section('Needs attention', sharedSentences(clusters, 'concerns')),
-        { title: 'Warnings of the runs', pieces: section('Warnings', sharedSentences(clusters, 'warnings')) },
-        (0,markdown/* block */.om)(`<sub>As of ${at}. A value is "${UNTOLD}" if no report contains it.</sub>`),
-    ], MAX_PAGE_BYTES);
+	const { clusters, at } = overview;
+	const problems = problemItems(overview);
+	const section = (title, items) => items.length === 0 ? [] : [{ ...(0,markdown/* list */.p_)(items), before: [`### ${title}`, ''] }];
+	const rows = clusters.map((row) => [`${LIGHTS[row.state]} ${row.state}`, ...overviewCells(row, at)]);
+	return (0,markdown/* layOut */.v8)([
+		(0,markdown/* block */.om)(`## ${problems.length > 0 ? '\u274c' : '\u2705'} etcd: ${(0,markdown/* escapeMarkdown */.FV)(overviewHeadline(overview))}`),
+		(0,markdown/* table */.tp)(['State', ...HEAD], rows),
+		...section('Problems', problems),
+		...section('Needs attention', sharedSentences(clusters, 'concerns')),
+		{ title: 'Warnings of the runs', pieces: section('Warnings', sharedSentences(clusters, 'warnings')) },
+		(0,markdown/* block */.om)(`<sub>As of ${at}. A value is "${UNTOLD}" if no report contains it.</sub>`),
+	], MAX_PAGE_BYTES);
 };
 
 ;// CONCATENATED MODULE: ./src/fleet/check.ts
@@ -287,125 +287,125 @@ const overviewPage = (overview) => {
 
 const MAX_MATRIX = 256;
 const inWaves = (clusters) => {
-    const waves = new Map();
-    for (const cluster of clusters.toSorted((a, b) => a.wave - b.wave))
-        if (waves.get(cluster.wave)?.push(cluster) === undefined)
-            waves.set(cluster.wave, [cluster]);
-    return [...waves.values()];
+	const waves = new Map();
+	for (const cluster of clusters.toSorted((a, b) => a.wave - b.wave))
+		if (waves.get(cluster.wave)?.push(cluster) === undefined)
+			waves.set(cluster.wave, [cluster]);
+	return [...waves.values()];
 };
 const matrixLists = (clusters) => inWaves(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
 const checkClusters = (file, { env, readFile, now, warn }) => {
-    const hostKeys = (0,memoize/* remembered */.H)(hostKeyChecker);
-    const options = {
-        // The inputs of this run must not hide an error in the file.
-        env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
-        plugin: false,
-        readFile: (0,memoize/* remembered */.H)(readFile),
-        file,
-    };
-    const owners = new Map();
-    const found = new Map();
-    const warned = new Map();
-    for (const cluster of file.clusters) {
-        const operation = cluster.values.get('endpoints')?.text.trim() ? 'health' : 'plan';
-        const commandLine = { flags: new Map([['operation', [operation]]]), faults: [] };
-        const source = (0,inputs_source/* collectInputTexts */.DD)({ ...options, commandLine, cluster });
-        // One file of host keys often serves all clusters. To parse it for each would take quadratic time.
-        const read = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name));
-        const reach = reachOf(read);
-        const knownHosts = source.read('ssh-known-hosts');
-        const form = (0,inputs_form/* openForm */.RL)(read, table/* BY_VARIABLE */.Jm);
-        (0,inputs_read/* readDesired */.B2)(form, env, now);
-        for (const warning of [...source.warnings, ...form.warnings])
-            if (warned.get(warning)?.push(cluster.name) === undefined)
-                warned.set(warning, [cluster.name]);
-        const own = [
-            ...form.problems.filter(({ input }) => !isLeftToTheRun(input, read)),
-            ...(knownHosts === '' ? [] : hostKeys(knownHosts)(reach.verified)),
-            ...claimPlaces(cluster, reach.places, owners),
-        ].map(({ input, ...problem }) => {
-            const line = cluster.values.get(input)?.line ?? cluster.line;
-            return { ...problem, input: `${file.path}:${line}: ${input}`, line };
-        });
-        // These name their line already. The input of a file that cannot be read would also seem empty.
-        const unread = source.problems.map((problem) => ({
-            ...problem,
-            line: Number.parseInt(problem.input.slice(file.path.length + 1)) || cluster.line,
-        }));
-        for (const problem of [...unread, ...own.filter((one) => !unread.some((u) => u.input === one.input))]) {
-            const key = (0,table/* renderProblem */.yM)(problem);
-            if (found.get(key)?.clusters.push(cluster.name) === undefined)
-                found.set(key, { problem, clusters: [cluster.name] });
-        }
-    }
-    for (const [warning, clusters] of warned)
-        warn?.(`${someClusters(clusters)}: ${warning}`);
-    return [...found.values()]
-        .sort((a, b) => a.problem.line - b.problem.line)
-        .map(({ problem: { line, ...problem }, clusters }) => ({
-        ...problem,
-        rule: `${problem.rule}${file.clusters.length > 1 ? ` [${someClusters(clusters)}]` : ''}`,
-    }));
+	const hostKeys = (0,memoize/* remembered */.H)(hostKeyChecker);
+	const options = {
+		// The inputs of this run must not hide an error in the file.
+		env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
+		plugin: false,
+		readFile: (0,memoize/* remembered */.H)(readFile),
+		file,
+	};
+	const owners = new Map();
+	const found = new Map();
+	const warned = new Map();
+	for (const cluster of file.clusters) {
+		const operation = cluster.values.get('endpoints')?.text.trim() ? 'health' : 'plan';
+		const commandLine = { flags: new Map([['operation', [operation]]]), faults: [] };
+		const source = (0,inputs_source/* collectInputTexts */.DD)({ ...options, commandLine, cluster });
+		// One file of host keys often serves all clusters. To parse it for each would take quadratic time.
+		const read = (name) => (name === 'ssh-known-hosts' ? '' : source.read(name));
+		const reach = reachOf(read);
+		const knownHosts = source.read('ssh-known-hosts');
+		const form = (0,inputs_form/* openForm */.RL)(read, table/* BY_VARIABLE */.Jm);
+		(0,inputs_read/* readDesired */.B2)(form, env, now);
+		for (const warning of [...source.warnings, ...form.warnings])
+			if (warned.get(warning)?.push(cluster.name) === undefined)
+				warned.set(warning, [cluster.name]);
+		const own = [
+			...form.problems.filter(({ input }) => !isLeftToTheRun(input, read)),
+			...(knownHosts === '' ? [] : hostKeys(knownHosts)(reach.verified)),
+			...claimPlaces(cluster, reach.places, owners),
+		].map(({ input, ...problem }) => {
+			const line = cluster.values.get(input)?.line ?? cluster.line;
+			return { ...problem, input: `${file.path}:${line}: ${input}`, line };
+		});
+		// These name their line already. The input of a file that cannot be read would also seem empty.
+		const unread = source.problems.map((problem) => ({
+			...problem,
+			line: Number.parseInt(problem.input.slice(file.path.length + 1)) || cluster.line,
+		}));
+		for (const problem of [...unread, ...own.filter((one) => !unread.some((u) => u.input === one.input))]) {
+			const key = (0,table/* renderProblem */.yM)(problem);
+			if (found.get(key)?.clusters.push(cluster.name) === undefined)
+				found.set(key, { problem, clusters: [cluster.name] });
+		}
+	}
+	for (const [warning, clusters] of warned)
+		warn?.(`${someClusters(clusters)}: ${warning}`);
+	return [...found.values()]
+		.sort((a, b) => a.problem.line - b.problem.line)
+		.map(({ problem: { line, ...problem }, clusters }) => ({
+		...problem,
+		rule: `${problem.rule}${file.clusters.length > 1 ? ` [${someClusters(clusters)}]` : ''}`,
+	}));
 };
 const NEEDED_VARIABLE = /^(?:HOME$|CHANGE_ID$|GITHUB_EVENT_NAME$|CI_|DRONE_)/;
 const isLeftToTheRun = (input, read) => table/* CREDENTIAL_INPUTS */.ms.includes(input) && read(input) === '';
 const reachOf = (read) => {
-    const form = (0,inputs_form/* openForm */.RL)(read);
-    const [defaults, ports] = [(0,ssh/* readSshDefaults */.Bf)(form), (0,etcd/* readPorts */.xH)(form)];
-    const members = (0,inputs_members/* readMembers */.m)(form, { operation: 'health', mode: 'do' }, defaults, ports)?.members ?? [];
-    const jumps = (form.askList('ssh-jump', parse_host/* parseSshTarget */.vW) ?? []).flatMap((jump) => (0,inputs_members/* resolveTarget */.u)(jump, defaults) ?? []);
-    const perAddress = [`port ${ports.client}`, `port ${ports.peer}`];
-    const perHost = ['service-name', 'data-dir'].flatMap((name) => read(name) ? `${name} ${read(name)}` : []);
-    const places = members.flatMap(({ address, ssh }) => {
-        const hops = [...jumps, ssh].map(({ host, port }) => (0,known_hosts/* knownHostsName */.on)(host, port));
-        const way = [read('ssh-proxy-command'), ...hops].join(' ');
-        // Two addresses of one host can each have the port.
-        return [
-            ...perAddress.map((what) => ({ way: `${way} ${address}`, address, what })),
-            ...perHost.map((what) => ({ way, address, what })),
-        ];
-    });
-    const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new';
-    return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places };
+	const form = (0,inputs_form/* openForm */.RL)(read);
+	const [defaults, ports] = [(0,ssh/* readSshDefaults */.Bf)(form), (0,etcd/* readPorts */.xH)(form)];
+	const members = (0,inputs_members/* readMembers */.m)(form, { operation: 'health', mode: 'do' }, defaults, ports)?.members ?? [];
+	const jumps = (form.askList('ssh-jump', parse_host/* parseSshTarget */.vW) ?? []).flatMap((jump) => (0,inputs_members/* resolveTarget */.u)(jump, defaults) ?? []);
+	const perAddress = [`port ${ports.client}`, `port ${ports.peer}`];
+	const perHost = ['service-name', 'data-dir'].flatMap((name) => read(name) ? `${name} ${read(name)}` : []);
+	const places = members.flatMap(({ address, ssh }) => {
+		const hops = [...jumps, ssh].map(({ host, port }) => (0,known_hosts/* knownHostsName */.on)(host, port));
+		const way = [read('ssh-proxy-command'), ...hops].join(' ');
+		// Two addresses of one host can each have the port.
+		return [
+			...perAddress.map((what) => ({ way: `${way} ${address}`, address, what })),
+			...perHost.map((what) => ({ way, address, what })),
+		];
+	});
+	const isStrict = members.length > 0 && read('ssh-host-key-checking').toLowerCase() !== 'accept-new';
+	return { verified: isStrict ? [...jumps, ...members.map(({ ssh }) => ssh)] : [], places };
 };
 const claimPlaces = (cluster, places, owners) => {
-    const clashes = new Map();
-    for (const place of places) {
-        const key = `${place.way}\n${place.what}`;
-        const owner = owners.get(key) ?? cluster;
-        owners.set(key, owner);
-        if (owner !== cluster && !clashes.has(owner))
-            clashes.set(owner, place);
-    }
-    return [...clashes].map(([{ name, line }, { address, what }]) => ({
-        input: 'hosts',
-        value: address,
-        rule: `is also a host of ${name} (line ${line}), and both have ${what}; clusters on one host each need ` +
-            'their own client-port, peer-port, service-name and data-dir',
-        example: '',
-    }));
+	const clashes = new Map();
+	for (const place of places) {
+		const key = `${place.way}\n${place.what}`;
+		const owner = owners.get(key) ?? cluster;
+		owners.set(key, owner);
+		if (owner !== cluster && !clashes.has(owner))
+			clashes.set(owner, place);
+	}
+	return [...clashes].map(([{ name, line }, { address, what }]) => ({
+		input: 'hosts',
+		value: address,
+		rule: `is also a host of ${name} (line ${line}), and both have ${what}; clusters on one host each need ` +
+			'their own client-port, peer-port, service-name and data-dir',
+		example: '',
+	}));
 };
 const hostKeyChecker = (given) => {
-    const text = (0,ssh/* cleanKnownHosts */.yw)(given);
-    const problemsOf = (check) => {
-        const form = (0,inputs_form/* openForm */.RL)(() => '');
-        check(form);
-        return form.problems;
-    };
-    const withText = (0,inputs_form/* openForm */.RL)((name) => (name === 'ssh-known-hosts' ? given : ''));
-    (0,inputs_form/* rejectMisplacedSecrets */.l4)(withText);
-    (0,ssh/* checkKnownHosts */.FA)(withText, text, { targets: [], strict: false });
-    if (withText.problems.length > 0)
-        return () => withText.problems;
-    const { entries } = (0,known_hosts/* parseKnownHosts */.uJ)(text);
-    const plainNames = new Set(text.split(/[\r\n]+/).flatMap((line) => line.trim().toLowerCase().split(/\s/, 1)[0].split(',')));
-    const isKnown = ({ host, port }) => plainNames.has((0,known_hosts/* knownHostsName */.on)(host, port)) || (0,known_hosts/* knownKeyTypes */.C2)(entries, host, port).length > 0;
-    return (logins) => {
-        const targets = logins.filter((login) => !isKnown(login));
-        return targets.length === 0
-            ? []
-            : problemsOf((form) => (0,ssh/* checkKnownHosts */.FA)(form, text, { targets, strict: true }));
-    };
+	const text = (0,ssh/* cleanKnownHosts */.yw)(given);
+	const problemsOf = (check) => {
+		const form = (0,inputs_form/* openForm */.RL)(() => '');
+		check(form);
+		return form.problems;
+	};
+	const withText = (0,inputs_form/* openForm */.RL)((name) => (name === 'ssh-known-hosts' ? given : ''));
+	(0,inputs_form/* rejectMisplacedSecrets */.l4)(withText);
+	(0,ssh/* checkKnownHosts */.FA)(withText, text, { targets: [], strict: false });
+	if (withText.problems.length > 0)
+		return () => withText.problems;
+	const { entries } = (0,known_hosts/* parseKnownHosts */.uJ)(text);
+	const plainNames = new Set(text.split(/[\r\n]+/).flatMap((line) => line.trim().toLowerCase().split(/\s/, 1)[0].split(',')));
+	const isKnown = ({ host, port }) => plainNames.has((0,known_hosts/* knownHostsName */.on)(host, port)) || (0,known_hosts/* knownKeyTypes */.C2)(entries, host, port).length > 0;
+	return (logins) => {
+		const targets = logins.filter((login) => !isKnown(login));
+		return targets.length === 0
+			? []
+			: problemsOf((form) => (0,ssh/* checkKnownHosts */.FA)(form, text, { targets, strict: true }));
+	};
 };
 
 // EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
@@ -427,57 +427,57 @@ const MAX_ENTRIES = 50_000;
 const MAX_SENTENCE = 2000;
 const MAX_WARNINGS = 20;
 const readReports = (folder) => {
-    const summaries = [];
-    const unreadable = [];
-    const refuse = (path, why) => void unreadable.push({ path: (0,src_text/* visibleLine */.P8)((0,external_node_path_.relative)(folder, path) || folder), why });
-    for (const path of jsonFilesBelow(folder, refuse)) {
-        const report = readOneReport(path);
-        if (typeof report === 'string')
-            refuse(path, report);
-        else
-            summaries.push(report);
-    }
-    return { summaries, unreadable };
+	const summaries = [];
+	const unreadable = [];
+	const refuse = (path, why) => void unreadable.push({ path: (0,src_text/* visibleLine */.P8)((0,external_node_path_.relative)(folder, path) || folder), why });
+	for (const path of jsonFilesBelow(folder, refuse)) {
+		const report = readOneReport(path);
+		if (typeof report === 'string')
+			refuse(path, report);
+		else
+			summaries.push(report);
+	}
+	return { summaries, unreadable };
 };
 const whyUnread = (error) => `it cannot be read: ${error.code ?? String(error)}`;
 const jsonFilesBelow = (top, refuse) => {
-    const [folders, files] = [[top], []];
-    let entries = 0;
-    for (const folder of folders) {
-        try {
-            const listing = (0,external_node_fs_.opendirSync)(folder);
-            for (let entry = listing.readSync(); entry && ++entries <= MAX_ENTRIES; entry = listing.readSync()) {
-                if (entry.isDirectory())
-                    folders.push((0,external_node_path_.join)(folder, entry.name));
-                else if (entry.name.toLowerCase().endsWith('.json'))
-                    files.push((0,external_node_path_.join)(folder, entry.name));
-            }
-            listing.closeSync();
-        }
-        catch (error) {
-            if (error.code !== 'ENOENT')
-                refuse(folder, whyUnread(error));
-        }
-        if (entries > MAX_ENTRIES) {
-            const why = `it contains more than ${MAX_ENTRIES} files and directories`;
-            const next = 'set reports to a directory that contains only reports';
-            throw new src_failure/* Failure */.HR({ what: `the directory ${(0,src_text/* visibleLine */.P8)(top)} is not read`, why, next });
-        }
-    }
-    return files.sort();
+	const [folders, files] = [[top], []];
+	let entries = 0;
+	for (const folder of folders) {
+		try {
+			const listing = (0,external_node_fs_.opendirSync)(folder);
+			for (let entry = listing.readSync(); entry && ++entries <= MAX_ENTRIES; entry = listing.readSync()) {
+				if (entry.isDirectory())
+					folders.push((0,external_node_path_.join)(folder, entry.name));
+				else if (entry.name.toLowerCase().endsWith('.json'))
+					files.push((0,external_node_path_.join)(folder, entry.name));
+			}
+			listing.closeSync();
+		}
+		catch (error) {
+			if (error.code !== 'ENOENT')
+				refuse(folder, whyUnread(error));
+		}
+		if (entries > MAX_ENTRIES) {
+			const why = `it contains more than ${MAX_ENTRIES} files and directories`;
+			const next = 'set reports to a directory that contains only reports';
+			throw new src_failure/* Failure */.HR({ what: `the directory ${(0,src_text/* visibleLine */.P8)(top)} is not read`, why, next });
+		}
+	}
+	return files.sort();
 };
 const readOneReport = (path) => {
-    try {
-        const facts = (0,external_node_fs_.statSync)(path);
-        if (!facts.isFile())
-            return 'it is not a regular file';
-        if (facts.size > MAX_REPORT_BYTES)
-            return 'it is larger than 16 MiB, the limit for a report';
-        return parseReportSummary((0,inputs_source/* decodeUtf8OrUtf16 */.jt)((0,external_node_fs_.readFileSync)(path)));
-    }
-    catch (error) {
-        return whyUnread(error);
-    }
+	try {
+		const facts = (0,external_node_fs_.statSync)(path);
+		if (!facts.isFile())
+			return 'it is not a regular file';
+		if (facts.size > MAX_REPORT_BYTES)
+			return 'it is larger than 16 MiB, the limit for a report';
+		return parseReportSummary((0,inputs_source/* decodeUtf8OrUtf16 */.jt)((0,external_node_fs_.readFileSync)(path)));
+	}
+	catch (error) {
+		return whyUnread(error);
+	}
 };
 const asRecord = (value) => typeof value === 'object' && value !== null && !Array.isArray(value) ? value : undefined;
 const asRows = (value) => Array.isArray(value) ? value.map((row) => asRecord(row) ?? {}) : [];
@@ -485,87 +485,87 @@ const asLine = (value, max = MAX_SENTENCE) => typeof value === 'string' ? (0,src
 const asWhole = (value) => Number.isSafeInteger(value) ? value : undefined;
 const asTime = (value) => asWhole(Date.parse(asLine(value, 40)));
 const parseReportSummary = (text) => {
-    let report;
-    try {
-        report = asRecord(JSON.parse(text.trim()));
-    }
-    catch {
-        return text.trim() === '' ? 'it is empty' : 'it is not JSON, or is cut off';
-    }
-    if (report?.['schema'] === undefined)
-        return 'it is not a report of etcd-deploy';
-    if (report['schema'] !== json/* REPORT_SCHEMA */.DC)
-        return `its schema is not ${json/* REPORT_SCHEMA */.DC}`;
-    const [cluster, operation] = [asLine(report['clusterName']), asLine(report['operation'])];
-    const [at, failure] = [asTime(report['startedAt']), report['failure']];
-    if (cluster === '')
-        return 'it has no cluster name, because its run did not use a cluster file';
-    if (!(0,operations/* isOperationWord */.kI)(operation))
-        return 'its operation is unknown';
-    if (at === undefined)
-        return 'it has no start time';
-    if (failure !== null && asLine(failure) === '')
-        return 'it has no valid failure field';
-    const verdict = asRecord(report['verdict']);
-    const plan = asRecord(report['plan']);
-    const diagnosis = asRecord(report['diagnosis']);
-    const changed = report['changed'] === true && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(operation).operation].reportsChange;
-    // What members said before a change is no longer true after it.
-    const members = asRows(verdict?.['endpoints'] ?? (changed ? report['lastSeen'] : report['before']));
-    const versions = [...new Set(members.map(({ version }) => asLine(version, 20)))].filter(Boolean);
-    const warnings = Array.isArray(report['warnings']) ? report['warnings'].slice(0, MAX_WARNINGS) : [];
-    return {
-        cluster,
-        operation,
-        at,
-        runUrl: asLine(report['runUrl']) || undefined,
-        // A failure's list goes on in its line.
-        failure: typeof failure === 'string'
-            ? asLine(failure.replace(':\n- ', ': ').replaceAll('\n- ', '; '))
-            : undefined,
-        changed,
-        warnings: warnings.map((warning) => asLine(warning)).filter(Boolean),
-        health: verdict && {
-            healthy: verdict['healthy'] === true,
-            well: members.filter(({ healthy }) => healthy === true).length,
-            all: members.length,
-        },
-        versions: versions.length === 0 ? undefined : versions.slice(0, 9).sort(),
-        plan: plan && {
-            kind: asLine(plan['kind'], 20),
-            summary: asLine(plan['summary']),
-            digest: asLine(report['planDigest'], 64),
-        },
-        causes: diagnosis &&
-            asRows(diagnosis['findings'])
-                .slice(0, MAX_WARNINGS)
-                .flatMap(({ cause }) => asLine(cause) || []),
-        certificateDays: asWhole(report['certificateDaysLeft']),
-        backupAt: newestBackupIn(report, at),
-        size: largestDatabase([...asRows(asRecord(report['status'])?.['members']), ...members]),
-    };
+	let report;
+	try {
+		report = asRecord(JSON.parse(text.trim()));
+	}
+	catch {
+		return text.trim() === '' ? 'it is empty' : 'it is not JSON, or is cut off';
+	}
+	if (report?.['schema'] === undefined)
+		return 'it is not a report of etcd-deploy';
+	if (report['schema'] !== json/* REPORT_SCHEMA */.DC)
+		return `its schema is not ${json/* REPORT_SCHEMA */.DC}`;
+	const [cluster, operation] = [asLine(report['clusterName']), asLine(report['operation'])];
+	const [at, failure] = [asTime(report['startedAt']), report['failure']];
+	if (cluster === '')
+		return 'it has no cluster name, because its run did not use a cluster file';
+	if (!(0,operations/* isOperationWord */.kI)(operation))
+		return 'its operation is unknown';
+	if (at === undefined)
+		return 'it has no start time';
+	if (failure !== null && asLine(failure) === '')
+		return 'it has no valid failure field';
+	const verdict = asRecord(report['verdict']);
+	const plan = asRecord(report['plan']);
+	const diagnosis = asRecord(report['diagnosis']);
+	const changed = report['changed'] === true && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(operation).operation].reportsChange;
+	// What members said before a change is no longer true after it.
+	const members = asRows(verdict?.['endpoints'] ?? (changed ? report['lastSeen'] : report['before']));
+	const versions = [...new Set(members.map(({ version }) => asLine(version, 20)))].filter(Boolean);
+	const warnings = Array.isArray(report['warnings']) ? report['warnings'].slice(0, MAX_WARNINGS) : [];
+	return {
+		cluster,
+		operation,
+		at,
+		runUrl: asLine(report['runUrl']) || undefined,
+		// A failure's list goes on in its line.
+		failure: typeof failure === 'string'
+			? asLine(failure.replace(':\n- ', ': ').replaceAll('\n- ', '; '))
+			: undefined,
+		changed,
+		warnings: warnings.map((warning) => asLine(warning)).filter(Boolean),
+		health: verdict && {
+			healthy: verdict['healthy'] === true,
+			well: members.filter(({ healthy }) => healthy === true).length,
+			all: members.length,
+		},
+		versions: versions.length === 0 ? undefined : versions.slice(0, 9).sort(),
+		plan: plan && {
+			kind: asLine(plan['kind'], 20),
+			summary: asLine(plan['summary']),
+			digest: asLine(report['planDigest'], 64),
+		},
+		causes: diagnosis &&
+			asRows(diagnosis['findings'])
+				.slice(0, MAX_WARNINGS)
+				.flatMap(({ cause }) => asLine(cause) || []),
+		certificateDays: asWhole(report['certificateDaysLeft']),
+		backupAt: newestBackupIn(report, at),
+		size: largestDatabase([...asRows(asRecord(report['status'])?.['members']), ...members]),
+	};
 };
 const largestDatabase = (members) => members
-    .map((row) => ({
-    bytes: asWhole(row['dbSize']) ?? 0,
-    quota: asWhole(row['quota'] ?? row['dbSizeQuota']) ?? 0,
+	.map((row) => ({
+	bytes: asWhole(row['dbSize']) ?? 0,
+	quota: asWhole(row['quota'] ?? row['dbSizeQuota']) ?? 0,
 }))
-    .filter(({ bytes }) => bytes > 0)
-    .sort((a, b) => b.bytes - a.bytes)[0];
+	.filter(({ bytes }) => bytes > 0)
+	.sort((a, b) => b.bytes - a.bytes)[0];
 const newestBackupIn = (report, at) => {
-    if (asRecord(report['snapshot']))
-        return at;
-    const search = asRecord(asRecord(report['status'])?.['snapshots']);
-    if (search?.['hostsRead'])
-        return asTime(asRecord(search['newest'])?.['time']) ?? 'none';
-    const listing = asRecord(report['snapshots']);
-    if (!listing?.['hostsRead'])
-        return undefined;
-    const id = asRecord(report['verdict'])?.['clusterId'];
-    const times = asRows(listing['found'])
-        .filter(({ complete, clusterId }) => complete === true && (!id || clusterId === id))
-        .flatMap(({ time }) => asTime(time) ?? []);
-    return times.length === 0 ? 'none' : times.reduce((a, b) => Math.max(a, b));
+	if (asRecord(report['snapshot']))
+		return at;
+	const search = asRecord(asRecord(report['status'])?.['snapshots']);
+	if (search?.['hostsRead'])
+		return asTime(asRecord(search['newest'])?.['time']) ?? 'none';
+	const listing = asRecord(report['snapshots']);
+	if (!listing?.['hostsRead'])
+		return undefined;
+	const id = asRecord(report['verdict'])?.['clusterId'];
+	const times = asRows(listing['found'])
+		.filter(({ complete, clusterId }) => complete === true && (!id || clusterId === id))
+		.flatMap(({ time }) => asTime(time) ?? []);
+	return times.length === 0 ? 'none' : times.reduce((a, b) => Math.max(a, b));
 };
 
 ;// CONCATENATED MODULE: ./src/fleet/job.ts
@@ -583,84 +583,84 @@ const newestBackupIn = (report, at) => {
 class InvalidFleetInput extends src_failure/* Failure */.HR {
 }
 const requireNoProblems = (problems) => {
-    if (problems.length === 0)
-        return;
-    const more = problems.length > clusters_file/* MAX_PROBLEMS */.aZ ? [`and ${problems.length - clusters_file/* MAX_PROBLEMS */.aZ} more`] : [];
-    const each = [...problems.slice(0, clusters_file/* MAX_PROBLEMS */.aZ).map(table/* renderProblem */.yM), ...more];
-    throw new InvalidFleetInput({ ...(0,table/* invalidInputFacts */.j)(problems.length), each });
+	if (problems.length === 0)
+		return;
+	const more = problems.length > clusters_file/* MAX_PROBLEMS */.aZ ? [`and ${problems.length - clusters_file/* MAX_PROBLEMS */.aZ} more`] : [];
+	const each = [...problems.slice(0, clusters_file/* MAX_PROBLEMS */.aZ).map(table/* renderProblem */.yM), ...more];
+	throw new InvalidFleetInput({ ...(0,table/* invalidInputFacts */.j)(problems.length), each });
 };
 const openFleet = ({ source, env }, check = () => []) => {
-    const name = source.read('cluster');
-    // A request for any cluster always returns a file, even if that file only reports the problem that it is
-    // missing.
-    const wish = {
-        config: source.read('config'),
-        cluster: name || 'all',
-        hasHosts: false,
-        isTerminal: !(0,port/* isInCi */._F)(env),
-    };
-    const file = (0,chosen_cluster/* openClustersFile */.Cs)({ ...wish, env, readFile: inputs_source/* readTextFile */.Gu });
-    const choice = name === '' || file.clusters.length === 0 ? undefined : (0,chosen_cluster/* clusterOfName */.hd)(file, name);
-    const unknown = choice && 'problem' in choice ? [choice.problem] : [];
-    requireNoProblems([...source.problems, ...unknown, ...file.problems, ...check(file)]);
-    return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters };
+	const name = source.read('cluster');
+	// A request for any cluster always returns a file, even if that file only reports the problem that it is
+	// missing.
+	const wish = {
+		config: source.read('config'),
+		cluster: name || 'all',
+		hasHosts: false,
+		isTerminal: !(0,port/* isInCi */._F)(env),
+	};
+	const file = (0,chosen_cluster/* openClustersFile */.Cs)({ ...wish, env, readFile: inputs_source/* readTextFile */.Gu });
+	const choice = name === '' || file.clusters.length === 0 ? undefined : (0,chosen_cluster/* clusterOfName */.hd)(file, name);
+	const unknown = choice && 'problem' in choice ? [choice.problem] : [];
+	requireNoProblems([...source.problems, ...unknown, ...file.problems, ...check(file)]);
+	return { file, clusters: choice && 'cluster' in choice ? [choice.cluster] : file.clusters };
 };
 const listClusters = (job) => {
-    const setting = {
-        env: job.env,
-        readFile: inputs_source/* readTextFile */.Gu,
-        now: job.startedAt,
-        warn: (text) => job.ci.warning(text),
-    };
-    const { file, clusters } = openFleet(job, (opened) => checkClusters(opened, setting));
-    const waves = inWaves(clusters).map((wave) => [String(wave[0].wave), wave.map(({ name }) => name)]);
-    for (const [number, names] of waves)
-        job.ci.info(`wave ${number}: ${names.join(', ')}`);
-    const lists = matrixLists(clusters);
-    if (lists.length > waves.length)
-        job.ci.notice('a matrix has at most 256 entries, so the output waves has several lists for a larger wave');
-    const size = `${(0,src_text/* count */.U9)(file.clusters.length, 'cluster')} in ${(0,src_text/* count */.U9)(inWaves(file.clusters).length, 'wave')}`;
-    const sentence = `${file.path} is valid: ${size}`;
-    const rows = waves.map(([number, names]) => [number, String(names.length), someClusters(names, 25)]);
-    const document = { clusters: lists.flat(), waves: lists };
-    return {
-        sentence: `${sentence}. No host was contacted.`,
-        page: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u2705 ${(0,markdown/* escapeMarkdown */.FV)(sentence)}`), (0,markdown/* table */.tp)(['Wave', 'Clusters', 'Names'], rows)], MAX_PAGE_BYTES),
-        outputs: { clusters: JSON.stringify(document.clusters), waves: JSON.stringify(lists) },
-        document,
-    };
+	const setting = {
+		env: job.env,
+		readFile: inputs_source/* readTextFile */.Gu,
+		now: job.startedAt,
+		warn: (text) => job.ci.warning(text),
+	};
+	const { file, clusters } = openFleet(job, (opened) => checkClusters(opened, setting));
+	const waves = inWaves(clusters).map((wave) => [String(wave[0].wave), wave.map(({ name }) => name)]);
+	for (const [number, names] of waves)
+		job.ci.info(`wave ${number}: ${names.join(', ')}`);
+	const lists = matrixLists(clusters);
+	if (lists.length > waves.length)
+		job.ci.notice('a matrix has at most 256 entries, so the output waves has several lists for a larger wave');
+	const size = `${(0,src_text/* count */.U9)(file.clusters.length, 'cluster')} in ${(0,src_text/* count */.U9)(inWaves(file.clusters).length, 'wave')}`;
+	const sentence = `${file.path} is valid: ${size}`;
+	const rows = waves.map(([number, names]) => [number, String(names.length), someClusters(names, 25)]);
+	const document = { clusters: lists.flat(), waves: lists };
+	return {
+		sentence: `${sentence}. No host was contacted.`,
+		page: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u2705 ${(0,markdown/* escapeMarkdown */.FV)(sentence)}`), (0,markdown/* table */.tp)(['Wave', 'Clusters', 'Names'], rows)], MAX_PAGE_BYTES),
+		outputs: { clusters: JSON.stringify(document.clusters), waves: JSON.stringify(lists) },
+		document,
+	};
 };
 const showOverview = (job) => {
-    const { file, clusters } = openFleet(job);
-    const folder = job.source.read('reports');
-    if (folder === '')
-        requireNoProblems([{ input: 'reports', value: '', rule: 'is empty', example: 'reports' }]);
-    const reports = readReports(folder);
-    job.ci.info(`Read ${(0,src_text/* count */.U9)(reports.summaries.length + reports.unreadable.length, 'report')} below ${folder}.`);
-    const known = new Set(file.clusters.map(({ name }) => name));
-    const strangers = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter((name) => !known.has(name));
-    if (strangers.length > 0)
-        job.ci.warning(`the reports of ${someClusters(strangers)} are left out: ${file.path} has no such cluster`);
-    const overview = makeOverview(clusters, reports, job.startedAt);
-    return {
-        ...endWithOverview(job, overview),
-        plansChange: overview.clusters.some(({ drift }) => drift === 'changes'),
-    };
+	const { file, clusters } = openFleet(job);
+	const folder = job.source.read('reports');
+	if (folder === '')
+		requireNoProblems([{ input: 'reports', value: '', rule: 'is empty', example: 'reports' }]);
+	const reports = readReports(folder);
+	job.ci.info(`Read ${(0,src_text/* count */.U9)(reports.summaries.length + reports.unreadable.length, 'report')} below ${folder}.`);
+	const known = new Set(file.clusters.map(({ name }) => name));
+	const strangers = [...new Set(reports.summaries.map(({ cluster }) => cluster))].filter((name) => !known.has(name));
+	if (strangers.length > 0)
+		job.ci.warning(`the reports of ${someClusters(strangers)} are left out: ${file.path} has no such cluster`);
+	const overview = makeOverview(clusters, reports, job.startedAt);
+	return {
+		...endWithOverview(job, overview),
+		plansChange: overview.clusters.some(({ drift }) => drift === 'changes'),
+	};
 };
 const endWithOverview = ({ ci }, overview) => {
-    for (const line of overviewLines(overview))
-        ci.info(line);
-    const error = overviewFailure(overview);
-    const failure = error?.message;
-    const isAllSeen = overview.clusters.every(({ health }) => health?.healthy);
-    return {
-        sentence: `${overviewHeadline(overview)}.`,
-        failure,
-        error,
-        page: overviewPage(overview),
-        outputs: { healthy: failure ? 'false' : isAllSeen ? 'true' : '' },
-        document: overview,
-    };
+	for (const line of overviewLines(overview))
+		ci.info(line);
+	const error = overviewFailure(overview);
+	const failure = error?.message;
+	const isAllSeen = overview.clusters.every(({ health }) => health?.healthy);
+	return {
+		sentence: `${overviewHeadline(overview)}.`,
+		failure,
+		error,
+		page: overviewPage(overview),
+		outputs: { healthy: failure ? 'false' : isAllSeen ? 'true' : '' },
+		document: overview,
+	};
 };
 
 // EXTERNAL MODULE: external "node:child_process"
@@ -679,90 +679,90 @@ var consumers_ = __webpack_require__(38321);
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 const openLauncher = (log, env) => {
-    const running = new Set();
-    let isCancelled = false;
-    const forward = (signal) => {
-        // A closed terminal sends SIGHUP more than once, and a second signal would end a run at once.
-        if (isCancelled && signal === 'SIGHUP')
-            return;
-        if (!isCancelled)
-            log.warning(`${signal}: every run is cancelled, and no further one is started`);
-        isCancelled = true;
-        for (const child of running)
-            child.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal);
-    };
-    for (const signal of SIGNALS)
-        process.on(signal, forward);
-    const start = async ({ words }, onLine) => {
-        let child;
-        try {
-            // In our process group, a run would get Ctrl-C twice: from the terminal and from us.
-            child = (0,external_node_child_process_.spawn)(process.execPath, words, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
-            running.add(child);
-            await (0,external_node_events_.once)(child, 'spawn');
-            (0,external_node_readline_.createInterface)({ input: child.stderr }).on('line', onLine);
-            const [stdout] = await Promise.all([(0,consumers_.text)(child.stdout), (0,external_node_events_.once)(child, 'close')]);
-            const { exitCode, signalCode } = child;
-            const fault = signalCode ? `was ended by ${signalCode}` : `ended with status ${exitCode}`;
-            return { stdout, fault: exitCode === 0 ? undefined : fault };
-        }
-        catch (error) {
-            return { stdout: '', fault: `could not be started: ${(0,src_failure/* errorSentence */.O8)(error)}` };
-        }
-        finally {
-            if (child)
-                running.delete(child);
-        }
-    };
-    const run = async (calls, { limit, stopsAtFailure, isQuiet }) => {
-        const slots = calls.map((call) => ({
-            call,
-            log: [],
-            started: promised(),
-        }));
-        const waiting = slots.values();
-        let shown;
-        let [finished, hasFailed] = [0, false];
-        const work = async () => {
-            for (const slot of waiting) {
-                const mayStart = !isCancelled && !(stopsAtFailure && hasFailed);
-                const onLine = (line) => void (shown === slot ? log.info(line) : slot.log.push(line));
-                const started = mayStart ? { end: start(slot.call, onLine) } : undefined;
-                slot.started.resolve(started);
-                if ((await started?.end)?.fault !== undefined)
-                    hasFailed = true;
-                if (isQuiet && ++finished < calls.length)
-                    log.progress(`${finished} of ${calls.length} clusters are done`);
-            }
-        };
-        const workers = Promise.all(Array.from({ length: limit }, work));
-        // The first run that has not ended is shown as it goes. The lines of the others wait for their turn.
-        const ends = [];
-        for (const slot of slots) {
-            const started = await slot.started.promise;
-            if (started && !isQuiet) {
-                await log.group(slot.call.title, () => {
-                    for (const line of slot.log.splice(0))
-                        log.info(line);
-                    shown = slot;
-                    return started.end;
-                });
-            }
-            ends.push(started && { ...(await started.end), log: slot.log });
-        }
-        await workers;
-        return ends;
-    };
-    return {
-        run,
-        isCancelled: () => isCancelled,
-        close: () => SIGNALS.forEach((signal) => process.off(signal, forward)),
-    };
+	const running = new Set();
+	let isCancelled = false;
+	const forward = (signal) => {
+		// A closed terminal sends SIGHUP more than once, and a second signal would end a run at once.
+		if (isCancelled && signal === 'SIGHUP')
+			return;
+		if (!isCancelled)
+			log.warning(`${signal}: every run is cancelled, and no further one is started`);
+		isCancelled = true;
+		for (const child of running)
+			child.kill(signal === 'SIGHUP' ? 'SIGTERM' : signal);
+	};
+	for (const signal of SIGNALS)
+		process.on(signal, forward);
+	const start = async ({ words }, onLine) => {
+		let child;
+		try {
+			// In our process group, a run would get Ctrl-C twice: from the terminal and from us.
+			child = (0,external_node_child_process_.spawn)(process.execPath, words, { env, stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+			running.add(child);
+			await (0,external_node_events_.once)(child, 'spawn');
+			(0,external_node_readline_.createInterface)({ input: child.stderr }).on('line', onLine);
+			const [stdout] = await Promise.all([(0,consumers_.text)(child.stdout), (0,external_node_events_.once)(child, 'close')]);
+			const { exitCode, signalCode } = child;
+			const fault = signalCode ? `was ended by ${signalCode}` : `ended with status ${exitCode}`;
+			return { stdout, fault: exitCode === 0 ? undefined : fault };
+		}
+		catch (error) {
+			return { stdout: '', fault: `could not be started: ${(0,src_failure/* errorSentence */.O8)(error)}` };
+		}
+		finally {
+			if (child)
+				running.delete(child);
+		}
+	};
+	const run = async (calls, { limit, stopsAtFailure, isQuiet }) => {
+		const slots = calls.map((call) => ({
+			call,
+			log: [],
+			started: promised(),
+		}));
+		const waiting = slots.values();
+		let shown;
+		let [finished, hasFailed] = [0, false];
+		const work = async () => {
+			for (const slot of waiting) {
+				const mayStart = !isCancelled && !(stopsAtFailure && hasFailed);
+				const onLine = (line) => void (shown === slot ? log.info(line) : slot.log.push(line));
+				const started = mayStart ? { end: start(slot.call, onLine) } : undefined;
+				slot.started.resolve(started);
+				if ((await started?.end)?.fault !== undefined)
+					hasFailed = true;
+				if (isQuiet && ++finished < calls.length)
+					log.progress(`${finished} of ${calls.length} clusters are done`);
+			}
+		};
+		const workers = Promise.all(Array.from({ length: limit }, work));
+		// The first run that has not ended is shown as it goes. The lines of the others wait for their turn.
+		const ends = [];
+		for (const slot of slots) {
+			const started = await slot.started.promise;
+			if (started && !isQuiet) {
+				await log.group(slot.call.title, () => {
+					for (const line of slot.log.splice(0))
+						log.info(line);
+					shown = slot;
+					return started.end;
+				});
+			}
+			ends.push(started && { ...(await started.end), log: slot.log });
+		}
+		await workers;
+		return ends;
+	};
+	return {
+		run,
+		isCancelled: () => isCancelled,
+		close: () => SIGNALS.forEach((signal) => process.off(signal, forward)),
+	};
 };
 const promised = () => {
-    let resolve = () => { };
-    const promise = new Promise((given) => (resolve = given));
-    return { promise, resolve };
+	let resolve = () => { };
+	const promise = new Promise((given) => (resolve = given));
+	return { promise, resolve };
 };
 
 ;// CONCATENATED MODULE: ./src/fleet/all.ts
@@ -783,151 +783,151 @@ const promised = () => {
 const OF_ONE_CLUSTER = (0,table/* inputsWhere */.tz)(({ oneCluster }) => oneCluster);
 const goesByWaves = (word) => !(0,operations/* isPlanOnly */.Mr)(word) && operations/* OPERATIONS */.xb[(0,operations/* operationAndMode */.SQ)(word).operation].reportsChange;
 const problemsWithAll = ({ source, commandLine, confirm }) => {
-    const problem = (input, rule, example = '') => ({ input, value: '', rule, example });
-    const word = source.read('operation');
-    const problems = OF_ONE_CLUSTER.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
-    if (!(0,operations/* isOperationWord */.kI)(word))
-        return [...problems, problem('operation', 'is unknown', 'status')];
-    if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(word).operation))
-        problems.push(problem('--all', `cannot be used with ${word}; name one cluster`, `etcd-deploy ${word} staging`));
-    else if (goesByWaves(word) && !commandLine.yes && confirm === undefined)
-        problems.push(problem('--all', `asks before ${word} changes anything, and there is no terminal; add --yes`));
-    return problems;
+	const problem = (input, rule, example = '') => ({ input, value: '', rule, example });
+	const word = source.read('operation');
+	const problems = OF_ONE_CLUSTER.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
+	if (!(0,operations/* isOperationWord */.kI)(word))
+		return [...problems, problem('operation', 'is unknown', 'status')];
+	if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(word).operation))
+		problems.push(problem('--all', `cannot be used with ${word}; name one cluster`, `etcd-deploy ${word} staging`));
+	else if (goesByWaves(word) && !commandLine.yes && confirm === undefined)
+		problems.push(problem('--all', `asks before ${word} changes anything, and there is no terminal; add --yes`));
+	return problems;
 };
 const runForAll = async (job) => {
-    const { ci, source, env, startedAt: now } = job;
-    const refusals = problemsWithAll(job);
-    if (refusals.length > 0)
-        requireNoProblems([...source.problems, ...refusals]);
-    const word = source.read('operation');
-    // For other operations, an error in one cluster's inputs fails only that cluster.
-    const { file, clusters } = openFleet(job, (opened) => goesByWaves(word) ? checkClusters(opened, { env, readFile: inputs_source/* readTextFile */.Gu, now }) : []);
-    const handed = handOverInputs(job);
-    const launcher = openLauncher(ci, handed.env);
-    // We ask for the runs that go by waves. A backup that would ask by itself must not get an answer from us.
-    const approved = goesByWaves(word) || job.commandLine.yes ? ['--yes'] : [];
-    const flags = [...handed.flags, `--config=${file.path}`, '--json', ...approved];
-    const fleet = { job, launcher, flags, summaries: [], reports: new Map(), problems: new Map() };
-    const ordered = inWaves(clusters).flat();
-    try {
-        if (goesByWaves(word))
-            await changeWaveByWave(fleet, word, ordered);
-        else
-            await runClusters(fleet, word, ordered, { isQuiet: word === 'status' });
-    }
-    finally {
-        launcher.close();
-    }
-    const expected = ordered.map(({ name, wave }) => ({ name, wave, problem: fleet.problems.get(name) }));
-    const overview = makeOverview(expected, { summaries: fleet.summaries, unreadable: [] }, new Date());
-    if (word === 'status')
-        for (const warning of sharedSentences(overview.clusters, 'warnings'))
-            ci.warning(warning);
-    const end = await ci.group('Overview', () => Promise.resolve(endWithOverview(job, overview)));
-    return {
-        ...end,
-        outputs: { ...end.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
-        document: { ...overview, reports: Object.fromEntries(fleet.reports) },
-        plansChange: (0,operations/* isPlanOnly */.Mr)(word) && fleet.summaries.some(hasWork),
-    };
+	const { ci, source, env, startedAt: now } = job;
+	const refusals = problemsWithAll(job);
+	if (refusals.length > 0)
+		requireNoProblems([...source.problems, ...refusals]);
+	const word = source.read('operation');
+	// For other operations, an error in one cluster's inputs fails only that cluster.
+	const { file, clusters } = openFleet(job, (opened) => goesByWaves(word) ? checkClusters(opened, { env, readFile: inputs_source/* readTextFile */.Gu, now }) : []);
+	const handed = handOverInputs(job);
+	const launcher = openLauncher(ci, handed.env);
+	// We ask for the runs that go by waves. A backup that would ask by itself must not get an answer from us.
+	const approved = goesByWaves(word) || job.commandLine.yes ? ['--yes'] : [];
+	const flags = [...handed.flags, `--config=${file.path}`, '--json', ...approved];
+	const fleet = { job, launcher, flags, summaries: [], reports: new Map(), problems: new Map() };
+	const ordered = inWaves(clusters).flat();
+	try {
+		if (goesByWaves(word))
+			await changeWaveByWave(fleet, word, ordered);
+		else
+			await runClusters(fleet, word, ordered, { isQuiet: word === 'status' });
+	}
+	finally {
+		launcher.close();
+	}
+	const expected = ordered.map(({ name, wave }) => ({ name, wave, problem: fleet.problems.get(name) }));
+	const overview = makeOverview(expected, { summaries: fleet.summaries, unreadable: [] }, new Date());
+	if (word === 'status')
+		for (const warning of sharedSentences(overview.clusters, 'warnings'))
+			ci.warning(warning);
+	const end = await ci.group('Overview', () => Promise.resolve(endWithOverview(job, overview)));
+	return {
+		...end,
+		outputs: { ...end.outputs, changed: String(fleet.summaries.some(({ changed }) => changed)) },
+		document: { ...overview, reports: Object.fromEntries(fleet.reports) },
+		plansChange: (0,operations/* isPlanOnly */.Mr)(word) && fleet.summaries.some(hasWork),
+	};
 };
 const hasWork = ({ plan }) => plan !== undefined && plan.kind !== 'none';
 const changeWaveByWave = async (fleet, word, clusters) => {
-    const { ci, commandLine, confirm } = fleet.job;
-    const planWord = (0,operations/* operationWord */.MW)({ ...(0,operations/* operationAndMode */.SQ)(word), mode: 'plan' });
-    let failed = await runClusters(fleet, planWord, clusters);
-    if (failed.length > 0)
-        return ci.info(`Nothing was changed: there is no plan for ${someClusters(failed)}.`);
-    const plans = new Map(fleet.summaries.map((summaries) => [summaries.cluster, summaries]));
-    await ci.group('The plans', async () => {
-        for (const { name, wave } of clusters)
-            ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`);
-    });
-    const changing = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster));
-    const sizes = inWaves(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length);
-    const atOnce = Math.min(Math.max(...sizes), commandLine.parallel);
-    const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave';
-    const question = `Change ${changing.size} of ${(0,src_text/* count */.U9)(clusters.length, 'cluster')}, ${pace}?`;
-    if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
-        throw new src_failure/* Failure */.HR({ what: `${word} was not approved`, state: 'nothing was changed on any host' });
-    // A cluster without work is run too: its health check decides whether the next wave starts.
-    const approval = (name) => [
-        `--expect-plan=${plans.get(name)?.plan?.digest ?? ''}`,
-    ];
-    for (const wave of inWaves(clusters)) {
-        if (failed.length === 0)
-            failed = await runClusters(fleet, word, wave, { stopsAtFailure: true, approval });
-        else
-            for (const { name } of wave)
-                fleet.problems.set(name, whyNotStarted(fleet, word, failed));
-    }
+	const { ci, commandLine, confirm } = fleet.job;
+	const planWord = (0,operations/* operationWord */.MW)({ ...(0,operations/* operationAndMode */.SQ)(word), mode: 'plan' });
+	let failed = await runClusters(fleet, planWord, clusters);
+	if (failed.length > 0)
+		return ci.info(`Nothing was changed: there is no plan for ${someClusters(failed)}.`);
+	const plans = new Map(fleet.summaries.map((summaries) => [summaries.cluster, summaries]));
+	await ci.group('The plans', async () => {
+		for (const { name, wave } of clusters)
+			ci.info(`wave ${wave}, ${name}: ${plans.get(name)?.plan?.summary}`);
+	});
+	const changing = new Set(fleet.summaries.filter(hasWork).map(({ cluster }) => cluster));
+	const sizes = inWaves(clusters).map((wave) => wave.filter(({ name }) => changing.has(name)).length);
+	const atOnce = Math.min(Math.max(...sizes), commandLine.parallel);
+	const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave';
+	const question = `Change ${changing.size} of ${(0,src_text/* count */.U9)(clusters.length, 'cluster')}, ${pace}?`;
+	if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
+		throw new src_failure/* Failure */.HR({ what: `${word} was not approved`, state: 'nothing was changed on any host' });
+	// A cluster without work is run too: its health check decides whether the next wave starts.
+	const approval = (name) => [
+		`--expect-plan=${plans.get(name)?.plan?.digest ?? ''}`,
+	];
+	for (const wave of inWaves(clusters)) {
+		if (failed.length === 0)
+			failed = await runClusters(fleet, word, wave, { stopsAtFailure: true, approval });
+		else
+			for (const { name } of wave)
+				fleet.problems.set(name, whyNotStarted(fleet, word, failed));
+	}
 };
 const whyNotStarted = ({ launcher }, word, failed) => `${word} was not started, because ${launcher.isCancelled() ? 'the run was cancelled' : `it failed for ${someClusters(failed)}`}`;
 const runClusters = async (fleet, word, clusters, { approval, ...concurrency } = {}) => {
-    const { program, resultsDir, commandLine, ci } = fleet.job;
-    const calls = clusters.map(({ name, wave }) => ({
-        title: `${name} (wave ${wave}): ${word}`,
-        words: [
-            ...program,
-            word,
-            `--cluster=${name}`,
-            ...fleet.flags,
-            ...(approval?.(name) ?? []),
-            ...(resultsDir === undefined ? [] : [`--results-dir=${(0,external_node_path_.join)(resultsDir, name)}`]),
-        ],
-    }));
-    const limit = commandLine.parallel;
-    const ends = await fleet.launcher.run(calls, {
-        limit,
-        stopsAtFailure: false,
-        isQuiet: false,
-        ...concurrency,
-    });
-    const failed = clusters.flatMap(({ name }, index) => {
-        const end = ends[index];
-        if (end === undefined)
-            return [];
-        const summaries = parseReportSummary(end.stdout);
-        if (typeof summaries !== 'string') {
-            fleet.summaries.push(summaries);
-            fleet.reports.set(name, (0,src_text/* jsonFields */.yX)(end.stdout));
-            if (summaries.failure !== undefined)
-                return name;
-            if (end.fault === undefined)
-                return [];
-        }
-        for (const line of end.log)
-            ci.info(`${name}: ${line}`);
-        const why = end.fault ?? `gave a report that cannot be used: ${String(summaries)}`;
-        fleet.problems.set(name, `${word} ${why}; run it for this cluster alone to see what state that is in`);
-        return name;
-    });
-    const left = clusters.filter((_, index) => ends[index] === undefined).map(({ name }) => name);
-    for (const name of left)
-        fleet.problems.set(name, whyNotStarted(fleet, word, failed));
-    return failed.length > 0 ? failed : left;
+	const { program, resultsDir, commandLine, ci } = fleet.job;
+	const calls = clusters.map(({ name, wave }) => ({
+		title: `${name} (wave ${wave}): ${word}`,
+		words: [
+			...program,
+			word,
+			`--cluster=${name}`,
+			...fleet.flags,
+			...(approval?.(name) ?? []),
+			...(resultsDir === undefined ? [] : [`--results-dir=${(0,external_node_path_.join)(resultsDir, name)}`]),
+		],
+	}));
+	const limit = commandLine.parallel;
+	const ends = await fleet.launcher.run(calls, {
+		limit,
+		stopsAtFailure: false,
+		isQuiet: false,
+		...concurrency,
+	});
+	const failed = clusters.flatMap(({ name }, index) => {
+		const end = ends[index];
+		if (end === undefined)
+			return [];
+		const summaries = parseReportSummary(end.stdout);
+		if (typeof summaries !== 'string') {
+			fleet.summaries.push(summaries);
+			fleet.reports.set(name, (0,src_text/* jsonFields */.yX)(end.stdout));
+			if (summaries.failure !== undefined)
+				return name;
+			if (end.fault === undefined)
+				return [];
+		}
+		for (const line of end.log)
+			ci.info(`${name}: ${line}`);
+		const why = end.fault ?? `gave a report that cannot be used: ${String(summaries)}`;
+		fleet.problems.set(name, `${word} ${why}; run it for this cluster alone to see what state that is in`);
+		return name;
+	});
+	const left = clusters.filter((_, index) => ends[index] === undefined).map(({ name }) => name);
+	for (const name of left)
+		fleet.problems.set(name, whyNotStarted(fleet, word, failed));
+	return failed.length > 0 ? failed : left;
 };
 const handOverInputs = ({ commandLine, source, env: ours }) => {
-    // The runs report to us, in plain text, and not to the CI system.
-    const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = ours;
-    const env = { ...others, NO_COLOR: '1', [table/* PLANS_FOR */.XW]: source.read('operation') };
-    if (GITHUB_ACTIONS || GITLAB_CI || DRONE)
-        env['CI'] = 'true';
-    if ((0,port/* isStartedAtTerminal */.hv)(ours))
-        env[port/* AT_TERMINAL */.DP] = 'true';
-    const flags = [...commandLine.flags].flatMap(([name, values]) => {
-        if (name === 'operation' || name === 'config')
-            return [];
-        if (!values.some(namesStream))
-            return values.map((value) => `--${name}=${value}`);
-        env[(0,table/* variableOf */.Qn)(name)] = source.read(name);
-        // An empty variable would count as not set, and so drop a safeguard without a word.
-        return env[(0,table/* variableOf */.Qn)(name)] === '' ? [`--${name}=`] : [];
-    });
-    return { env, flags };
+	// The runs report to us, in plain text, and not to the CI system.
+	const { GITHUB_ACTIONS, GITLAB_CI, DRONE, ...others } = ours;
+	const env = { ...others, NO_COLOR: '1', [table/* PLANS_FOR */.XW]: source.read('operation') };
+	if (GITHUB_ACTIONS || GITLAB_CI || DRONE)
+		env['CI'] = 'true';
+	if ((0,port/* isStartedAtTerminal */.hv)(ours))
+		env[port/* AT_TERMINAL */.DP] = 'true';
+	const flags = [...commandLine.flags].flatMap(([name, values]) => {
+		if (name === 'operation' || name === 'config')
+			return [];
+		if (!values.some(namesStream))
+			return values.map((value) => `--${name}=${value}`);
+		env[(0,table/* variableOf */.Qn)(name)] = source.read(name);
+		// An empty variable would count as not set, and so drop a safeguard without a word.
+		return env[(0,table/* variableOf */.Qn)(name)] === '' ? [`--${name}=`] : [];
+	});
+	return { env, flags };
 };
 const namesStream = (value) => value.startsWith('@/dev/') ||
-    (value.startsWith('@') && (0,external_node_fs_.statSync)(value.slice(1), { throwIfNoEntry: false })?.isFIFO() === true);
+	(value.startsWith('@') && (0,external_node_fs_.statSync)(value.slice(1), { throwIfNoEntry: false })?.isFIFO() === true);
 
 ;// CONCATENATED MODULE: ./src/fleet/run.ts
 
@@ -940,54 +940,54 @@ const namesStream = (value) => value.startsWith('@/dev/') ||
 
 
 const runFleet = async (job) => {
-    const { ci, source, commandLine, startedAt } = job;
-    const end = await doFleetWork(job).catch((error) => endOfFailure(job, error));
-    const { failure } = end;
-    const blank = { changed: false, healthy: false, commitLatencies: [], timings: [], warnings: [] };
-    const outputs = {
-        // Every run sets every output.
-        ...(0,report_outputs/* renderOutputs */.$)({ ...blank, operation: 'snapshots', startedAt: startedAt.toISOString() }),
-        clusters: '[]',
-        waves: '[]',
-        failure: failure ?? '',
-        ...end.outputs,
-    };
-    try {
-        for (const [name, value] of Object.entries(outputs))
-            ci.output(name, value);
-        if ((0,inputs_read/* wantsSummary */.ui)(source.read))
-            await ci.summary(end.page);
-    }
-    catch (error) {
-        ci.warning(`the results could not be written: ${(0,src_failure/* errorSentence */.O8)(error)}`);
-    }
-    if (failure === undefined)
-        ci.info(end.sentence);
-    else
-        ci.fail((0,error_layout/* layOutError */.B)(end.error, job.redact));
-    const document = { operation: source.read('operation'), failure: failure ?? null, ...end.document };
-    if (commandLine.json)
-        process.stdout.write((0,src_text/* visible */.RK)(`${JSON.stringify(document, undefined, 2)}\n`));
-    return end;
+	const { ci, source, commandLine, startedAt } = job;
+	const end = await doFleetWork(job).catch((error) => endOfFailure(job, error));
+	const { failure } = end;
+	const blank = { changed: false, healthy: false, commitLatencies: [], timings: [], warnings: [] };
+	const outputs = {
+		// Every run sets every output.
+		...(0,report_outputs/* renderOutputs */.$)({ ...blank, operation: 'snapshots', startedAt: startedAt.toISOString() }),
+		clusters: '[]',
+		waves: '[]',
+		failure: failure ?? '',
+		...end.outputs,
+	};
+	try {
+		for (const [name, value] of Object.entries(outputs))
+			ci.output(name, value);
+		if ((0,inputs_read/* wantsSummary */.ui)(source.read))
+			await ci.summary(end.page);
+	}
+	catch (error) {
+		ci.warning(`the results could not be written: ${(0,src_failure/* errorSentence */.O8)(error)}`);
+	}
+	if (failure === undefined)
+		ci.info(end.sentence);
+	else
+		ci.fail((0,error_layout/* layOutError */.B)(end.error, job.redact));
+	const document = { operation: source.read('operation'), failure: failure ?? null, ...end.document };
+	if (commandLine.json)
+		process.stdout.write((0,src_text/* visible */.RK)(`${JSON.stringify(document, undefined, 2)}\n`));
+	return end;
 };
 const doFleetWork = async (job) => {
-    const word = job.source.read('operation');
-    if (word === 'clusters')
-        return listClusters(job);
-    return word === 'overview' ? showOverview(job) : runForAll(job);
+	const word = job.source.read('operation');
+	if (word === 'clusters')
+		return listClusters(job);
+	return word === 'overview' ? showOverview(job) : runForAll(job);
 };
 const endOfFailure = ({ ci, redact }, error) => {
-    if (error instanceof Error && !(error instanceof src_failure/* Failure */.HR))
-        ci.info(error.stack ?? '');
-    const failure = redact((0,src_failure/* errorSentence */.O8)(error));
-    const [head = '', ...items] = failure.split('\n- ');
-    return {
-        sentence: '',
-        failure,
-        error,
-        page: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u274c etcd: ${(0,markdown/* escapeMarkdown */.FV)(head)}`), (0,markdown/* list */.p_)(items)], MAX_PAGE_BYTES),
-        hasInvalidInput: error instanceof InvalidFleetInput,
-    };
+	if (error instanceof Error && !(error instanceof src_failure/* Failure */.HR))
+		ci.info(error.stack ?? '');
+	const failure = redact((0,src_failure/* errorSentence */.O8)(error));
+	const [head = '', ...items] = failure.split('\n- ');
+	return {
+		sentence: '',
+		failure,
+		error,
+		page: (0,markdown/* layOut */.v8)([(0,markdown/* block */.om)(`## \u274c etcd: ${(0,markdown/* escapeMarkdown */.FV)(head)}`), (0,markdown/* list */.p_)(items)], MAX_PAGE_BYTES),
+		hasInvalidInput: error instanceof InvalidFleetInput,
+	};
 };
 
 
@@ -995,4 +995,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '284422c450229687853293f1aa8d5bb3de77bde3230a5922860452aa63ad8300') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');

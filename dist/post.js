@@ -69,19 +69,19 @@ function TunnelingAgent(options) {
   self.sockets = [];
 
   self.on('free', function onFree(socket, host, port, localAddress) {
-    var options = toOptions(host, port, localAddress);
-    for (var i = 0, len = self.requests.length; i < len; ++i) {
-      var pending = self.requests[i];
-      if (pending.host === options.host && pending.port === options.port) {
-        // Detect the request to connect same origin server,
-        // reuse the connection.
-        self.requests.splice(i, 1);
-        pending.request.onSocket(socket);
-        return;
-      }
-    }
-    socket.destroy();
-    self.removeSocket(socket);
+	var options = toOptions(host, port, localAddress);
+	for (var i = 0, len = self.requests.length; i < len; ++i) {
+	  var pending = self.requests[i];
+	  if (pending.host === options.host && pending.port === options.port) {
+		// Detect the request to connect same origin server,
+		// reuse the connection.
+		self.requests.splice(i, 1);
+		pending.request.onSocket(socket);
+		return;
+	  }
+	}
+	socket.destroy();
+	self.removeSocket(socket);
   });
 }
 util.inherits(TunnelingAgent, events.EventEmitter);
@@ -91,28 +91,28 @@ TunnelingAgent.prototype.addRequest = function addRequest(req, host, port, local
   var options = mergeOptions({request: req}, self.options, toOptions(host, port, localAddress));
 
   if (self.sockets.length >= this.maxSockets) {
-    // We are over limit so we'll add it to the queue.
-    self.requests.push(options);
-    return;
+	// We are over limit so we'll add it to the queue.
+	self.requests.push(options);
+	return;
   }
 
   // If we are under maxSockets create a new one.
   self.createSocket(options, function(socket) {
-    socket.on('free', onFree);
-    socket.on('close', onCloseOrRemove);
-    socket.on('agentRemove', onCloseOrRemove);
-    req.onSocket(socket);
+	socket.on('free', onFree);
+	socket.on('close', onCloseOrRemove);
+	socket.on('agentRemove', onCloseOrRemove);
+	req.onSocket(socket);
 
-    function onFree() {
-      self.emit('free', socket, options);
-    }
+	function onFree() {
+	  self.emit('free', socket, options);
+	}
 
-    function onCloseOrRemove(err) {
-      self.removeSocket(socket);
-      socket.removeListener('free', onFree);
-      socket.removeListener('close', onCloseOrRemove);
-      socket.removeListener('agentRemove', onCloseOrRemove);
-    }
+	function onCloseOrRemove(err) {
+	  self.removeSocket(socket);
+	  socket.removeListener('free', onFree);
+	  socket.removeListener('close', onCloseOrRemove);
+	  socket.removeListener('agentRemove', onCloseOrRemove);
+	}
   });
 };
 
@@ -122,20 +122,20 @@ TunnelingAgent.prototype.createSocket = function createSocket(options, cb) {
   self.sockets.push(placeholder);
 
   var connectOptions = mergeOptions({}, self.proxyOptions, {
-    method: 'CONNECT',
-    path: options.host + ':' + options.port,
-    agent: false,
-    headers: {
-      host: options.host + ':' + options.port
-    }
+	method: 'CONNECT',
+	path: options.host + ':' + options.port,
+	agent: false,
+	headers: {
+	  host: options.host + ':' + options.port
+	}
   });
   if (options.localAddress) {
-    connectOptions.localAddress = options.localAddress;
+	connectOptions.localAddress = options.localAddress;
   }
   if (connectOptions.proxyAuth) {
-    connectOptions.headers = connectOptions.headers || {};
-    connectOptions.headers['Proxy-Authorization'] = 'Basic ' +
-        new Buffer(connectOptions.proxyAuth).toString('base64');
+	connectOptions.headers = connectOptions.headers || {};
+	connectOptions.headers['Proxy-Authorization'] = 'Basic ' +
+		new Buffer(connectOptions.proxyAuth).toString('base64');
   }
 
   debug('making CONNECT request');
@@ -148,116 +148,116 @@ TunnelingAgent.prototype.createSocket = function createSocket(options, cb) {
   connectReq.end();
 
   function onResponse(res) {
-    // Very hacky. This is necessary to avoid http-parser leaks.
-    res.upgrade = true;
+	// Very hacky. This is necessary to avoid http-parser leaks.
+	res.upgrade = true;
   }
 
   function onUpgrade(res, socket, head) {
-    // Hacky.
-    process.nextTick(function() {
-      onConnect(res, socket, head);
-    });
+	// Hacky.
+	process.nextTick(function() {
+	  onConnect(res, socket, head);
+	});
   }
 
   function onConnect(res, socket, head) {
-    connectReq.removeAllListeners();
-    socket.removeAllListeners();
+	connectReq.removeAllListeners();
+	socket.removeAllListeners();
 
-    if (res.statusCode !== 200) {
-      debug('tunneling socket could not be established, statusCode=%d',
-        res.statusCode);
-      socket.destroy();
-      var error = new Error('tunneling socket could not be established, ' +
-        'statusCode=' + res.statusCode);
-      error.code = 'ECONNRESET';
-      options.request.emit('error', error);
-      self.removeSocket(placeholder);
-      return;
-    }
-    if (head.length > 0) {
-      debug('got illegal response body from proxy');
-      socket.destroy();
-      var error = new Error('got illegal response body from proxy');
-      error.code = 'ECONNRESET';
-      options.request.emit('error', error);
-      self.removeSocket(placeholder);
-      return;
-    }
-    debug('tunneling connection has established');
-    self.sockets[self.sockets.indexOf(placeholder)] = socket;
-    return cb(socket);
+	if (res.statusCode !== 200) {
+	  debug('tunneling socket could not be established, statusCode=%d',
+		res.statusCode);
+	  socket.destroy();
+	  var error = new Error('tunneling socket could not be established, ' +
+		'statusCode=' + res.statusCode);
+	  error.code = 'ECONNRESET';
+	  options.request.emit('error', error);
+	  self.removeSocket(placeholder);
+	  return;
+	}
+	if (head.length > 0) {
+	  debug('got illegal response body from proxy');
+	  socket.destroy();
+	  var error = new Error('got illegal response body from proxy');
+	  error.code = 'ECONNRESET';
+	  options.request.emit('error', error);
+	  self.removeSocket(placeholder);
+	  return;
+	}
+	debug('tunneling connection has established');
+	self.sockets[self.sockets.indexOf(placeholder)] = socket;
+	return cb(socket);
   }
 
   function onError(cause) {
-    connectReq.removeAllListeners();
+	connectReq.removeAllListeners();
 
-    debug('tunneling socket could not be established, cause=%s\n',
-          cause.message, cause.stack);
-    var error = new Error('tunneling socket could not be established, ' +
-                          'cause=' + cause.message);
-    error.code = 'ECONNRESET';
-    options.request.emit('error', error);
-    self.removeSocket(placeholder);
+	debug('tunneling socket could not be established, cause=%s\n',
+		  cause.message, cause.stack);
+	var error = new Error('tunneling socket could not be established, ' +
+						  'cause=' + cause.message);
+	error.code = 'ECONNRESET';
+	options.request.emit('error', error);
+	self.removeSocket(placeholder);
   }
 };
 
 TunnelingAgent.prototype.removeSocket = function removeSocket(socket) {
   var pos = this.sockets.indexOf(socket)
   if (pos === -1) {
-    return;
+	return;
   }
   this.sockets.splice(pos, 1);
 
   var pending = this.requests.shift();
   if (pending) {
-    // If we have pending requests and a socket gets closed a new one
-    // needs to be created to take over in the pool for the one that closed.
-    this.createSocket(pending, function(socket) {
-      pending.request.onSocket(socket);
-    });
+	// If we have pending requests and a socket gets closed a new one
+	// needs to be created to take over in the pool for the one that closed.
+	this.createSocket(pending, function(socket) {
+	  pending.request.onSocket(socket);
+	});
   }
 };
 
 function createSecureSocket(options, cb) {
   var self = this;
   TunnelingAgent.prototype.createSocket.call(self, options, function(socket) {
-    var hostHeader = options.request.getHeader('host');
-    var tlsOptions = mergeOptions({}, self.options, {
-      socket: socket,
-      servername: hostHeader ? hostHeader.replace(/:.*$/, '') : options.host
-    });
+	var hostHeader = options.request.getHeader('host');
+	var tlsOptions = mergeOptions({}, self.options, {
+	  socket: socket,
+	  servername: hostHeader ? hostHeader.replace(/:.*$/, '') : options.host
+	});
 
-    // 0 is dummy port for v0.6
-    var secureSocket = tls.connect(0, tlsOptions);
-    self.sockets[self.sockets.indexOf(socket)] = secureSocket;
-    cb(secureSocket);
+	// 0 is dummy port for v0.6
+	var secureSocket = tls.connect(0, tlsOptions);
+	self.sockets[self.sockets.indexOf(socket)] = secureSocket;
+	cb(secureSocket);
   });
 }
 
 
 function toOptions(host, port, localAddress) {
   if (typeof host === 'string') { // since v0.10
-    return {
-      host: host,
-      port: port,
-      localAddress: localAddress
-    };
+	return {
+	  host: host,
+	  port: port,
+	  localAddress: localAddress
+	};
   }
   return host; // for v0.11 or later
 }
 
 function mergeOptions(target) {
   for (var i = 1, len = arguments.length; i < len; ++i) {
-    var overrides = arguments[i];
-    if (typeof overrides === 'object') {
-      var keys = Object.keys(overrides);
-      for (var j = 0, keyLen = keys.length; j < keyLen; ++j) {
-        var k = keys[j];
-        if (overrides[k] !== undefined) {
-          target[k] = overrides[k];
-        }
-      }
-    }
+	var overrides = arguments[i];
+	if (typeof overrides === 'object') {
+	  var keys = Object.keys(overrides);
+	  for (var j = 0, keyLen = keys.length; j < keyLen; ++j) {
+		var k = keys[j];
+		if (overrides[k] !== undefined) {
+		  target[k] = overrides[k];
+		}
+	  }
+	}
   }
   return target;
 }
@@ -266,13 +266,13 @@ function mergeOptions(target) {
 var debug;
 if (process.env.NODE_DEBUG && /\btunnel\b/.test(process.env.NODE_DEBUG)) {
   debug = function() {
-    var args = Array.prototype.slice.call(arguments);
-    if (typeof args[0] === 'string') {
-      args[0] = 'TUNNEL: ' + args[0];
-    } else {
-      args.unshift('TUNNEL:');
-    }
-    console.error.apply(console, args);
+	var args = Array.prototype.slice.call(arguments);
+	if (typeof args[0] === 'string') {
+	  args[0] = 'TUNNEL: ' + args[0];
+	} else {
+	  args.unshift('TUNNEL:');
+	}
+	console.error.apply(console, args);
   }
 } else {
   debug = function() {};
@@ -359,114 +359,114 @@ var external_https_ = __nccwpck_require__(692);
 var external_https_namespaceObject = /*#__PURE__*/__nccwpck_require__.t(external_https_, 2);
 ;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/proxy.js
 function getProxyUrl(reqUrl) {
-    const usingSsl = reqUrl.protocol === 'https:';
-    if (checkBypass(reqUrl)) {
-        return undefined;
-    }
-    const proxyVar = (() => {
-        if (usingSsl) {
-            return process.env['https_proxy'] || process.env['HTTPS_PROXY'];
-        }
-        else {
-            return process.env['http_proxy'] || process.env['HTTP_PROXY'];
-        }
-    })();
-    if (proxyVar) {
-        try {
-            return new DecodedURL(proxyVar);
-        }
-        catch (_a) {
-            if (!proxyVar.startsWith('http://') && !proxyVar.startsWith('https://'))
-                return new DecodedURL(`http://${proxyVar}`);
-        }
-    }
-    else {
-        return undefined;
-    }
+	const usingSsl = reqUrl.protocol === 'https:';
+	if (checkBypass(reqUrl)) {
+		return undefined;
+	}
+	const proxyVar = (() => {
+		if (usingSsl) {
+			return process.env['https_proxy'] || process.env['HTTPS_PROXY'];
+		}
+		else {
+			return process.env['http_proxy'] || process.env['HTTP_PROXY'];
+		}
+	})();
+	if (proxyVar) {
+		try {
+			return new DecodedURL(proxyVar);
+		}
+		catch (_a) {
+			if (!proxyVar.startsWith('http://') && !proxyVar.startsWith('https://'))
+				return new DecodedURL(`http://${proxyVar}`);
+		}
+	}
+	else {
+		return undefined;
+	}
 }
 function checkBypass(reqUrl) {
-    if (!reqUrl.hostname) {
-        return false;
-    }
-    const reqHost = reqUrl.hostname;
-    if (isLoopbackAddress(reqHost)) {
-        return true;
-    }
-    const noProxy = process.env['no_proxy'] || process.env['NO_PROXY'] || '';
-    if (!noProxy) {
-        return false;
-    }
-    // Determine the request port
-    let reqPort;
-    if (reqUrl.port) {
-        reqPort = Number(reqUrl.port);
-    }
-    else if (reqUrl.protocol === 'http:') {
-        reqPort = 80;
-    }
-    else if (reqUrl.protocol === 'https:') {
-        reqPort = 443;
-    }
-    // Format the request hostname and hostname with port
-    const upperReqHosts = [reqUrl.hostname.toUpperCase()];
-    if (typeof reqPort === 'number') {
-        upperReqHosts.push(`${upperReqHosts[0]}:${reqPort}`);
-    }
-    // Compare request host against noproxy
-    for (const upperNoProxyItem of noProxy
-        .split(',')
-        .map(x => x.trim().toUpperCase())
-        .filter(x => x)) {
-        if (upperNoProxyItem === '*' ||
-            upperReqHosts.some(x => x === upperNoProxyItem ||
-                x.endsWith(`.${upperNoProxyItem}`) ||
-                (upperNoProxyItem.startsWith('.') &&
-                    x.endsWith(`${upperNoProxyItem}`)))) {
-            return true;
-        }
-    }
-    return false;
+	if (!reqUrl.hostname) {
+		return false;
+	}
+	const reqHost = reqUrl.hostname;
+	if (isLoopbackAddress(reqHost)) {
+		return true;
+	}
+	const noProxy = process.env['no_proxy'] || process.env['NO_PROXY'] || '';
+	if (!noProxy) {
+		return false;
+	}
+	// Determine the request port
+	let reqPort;
+	if (reqUrl.port) {
+		reqPort = Number(reqUrl.port);
+	}
+	else if (reqUrl.protocol === 'http:') {
+		reqPort = 80;
+	}
+	else if (reqUrl.protocol === 'https:') {
+		reqPort = 443;
+	}
+	// Format the request hostname and hostname with port
+	const upperReqHosts = [reqUrl.hostname.toUpperCase()];
+	if (typeof reqPort === 'number') {
+		upperReqHosts.push(`${upperReqHosts[0]}:${reqPort}`);
+	}
+	// Compare request host against noproxy
+	for (const upperNoProxyItem of noProxy
+		.split(',')
+		.map(x => x.trim().toUpperCase())
+		.filter(x => x)) {
+		if (upperNoProxyItem === '*' ||
+			upperReqHosts.some(x => x === upperNoProxyItem ||
+				x.endsWith(`.${upperNoProxyItem}`) ||
+				(upperNoProxyItem.startsWith('.') &&
+					x.endsWith(`${upperNoProxyItem}`)))) {
+			return true;
+		}
+	}
+	return false;
 }
 function isLoopbackAddress(host) {
-    const hostLower = host.toLowerCase();
-    return (hostLower === 'localhost' ||
-        hostLower.startsWith('127.') ||
-        hostLower.startsWith('[::1]') ||
-        hostLower.startsWith('[0:0:0:0:0:0:0:1]'));
+	const hostLower = host.toLowerCase();
+	return (hostLower === 'localhost' ||
+		hostLower.startsWith('127.') ||
+		hostLower.startsWith('[::1]') ||
+		hostLower.startsWith('[0:0:0:0:0:0:0:1]'));
 }
 class DecodedURL extends URL {
-    constructor(url, base) {
-        super(url, base);
-        this._decodedUsername = decodeURIComponent(super.username);
-        this._decodedPassword = decodeURIComponent(super.password);
-    }
-    get username() {
-        return this._decodedUsername;
-    }
-    get password() {
-        return this._decodedPassword;
-    }
+	constructor(url, base) {
+		super(url, base);
+		this._decodedUsername = decodeURIComponent(super.username);
+		this._decodedPassword = decodeURIComponent(super.password);
+	}
+	get username() {
+		return this._decodedUsername;
+	}
+	get password() {
+		return this._decodedPassword;
+	}
 }
 //# sourceMappingURL=proxy.js.map
 // EXTERNAL MODULE: ./node_modules/tunnel/index.js
 var tunnel = __nccwpck_require__(770);
 ;// CONCATENATED MODULE: ./src/runner/no-undici.ts
 class ProxyAgent {
-    constructor() {
-        throw new Error('undici is not in this bundle');
-    }
+	constructor() {
+		throw new Error('undici is not in this bundle');
+	}
 }
 
 ;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/index.js
 /* eslint-disable @typescript-eslint/no-explicit-any */
 var __awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
@@ -475,636 +475,636 @@ var __awaiter = (undefined && undefined.__awaiter) || function (thisArg, _argume
 
 var HttpCodes;
 (function (HttpCodes) {
-    HttpCodes[HttpCodes["OK"] = 200] = "OK";
-    HttpCodes[HttpCodes["MultipleChoices"] = 300] = "MultipleChoices";
-    HttpCodes[HttpCodes["MovedPermanently"] = 301] = "MovedPermanently";
-    HttpCodes[HttpCodes["ResourceMoved"] = 302] = "ResourceMoved";
-    HttpCodes[HttpCodes["SeeOther"] = 303] = "SeeOther";
-    HttpCodes[HttpCodes["NotModified"] = 304] = "NotModified";
-    HttpCodes[HttpCodes["UseProxy"] = 305] = "UseProxy";
-    HttpCodes[HttpCodes["SwitchProxy"] = 306] = "SwitchProxy";
-    HttpCodes[HttpCodes["TemporaryRedirect"] = 307] = "TemporaryRedirect";
-    HttpCodes[HttpCodes["PermanentRedirect"] = 308] = "PermanentRedirect";
-    HttpCodes[HttpCodes["BadRequest"] = 400] = "BadRequest";
-    HttpCodes[HttpCodes["Unauthorized"] = 401] = "Unauthorized";
-    HttpCodes[HttpCodes["PaymentRequired"] = 402] = "PaymentRequired";
-    HttpCodes[HttpCodes["Forbidden"] = 403] = "Forbidden";
-    HttpCodes[HttpCodes["NotFound"] = 404] = "NotFound";
-    HttpCodes[HttpCodes["MethodNotAllowed"] = 405] = "MethodNotAllowed";
-    HttpCodes[HttpCodes["NotAcceptable"] = 406] = "NotAcceptable";
-    HttpCodes[HttpCodes["ProxyAuthenticationRequired"] = 407] = "ProxyAuthenticationRequired";
-    HttpCodes[HttpCodes["RequestTimeout"] = 408] = "RequestTimeout";
-    HttpCodes[HttpCodes["Conflict"] = 409] = "Conflict";
-    HttpCodes[HttpCodes["Gone"] = 410] = "Gone";
-    HttpCodes[HttpCodes["TooManyRequests"] = 429] = "TooManyRequests";
-    HttpCodes[HttpCodes["InternalServerError"] = 500] = "InternalServerError";
-    HttpCodes[HttpCodes["NotImplemented"] = 501] = "NotImplemented";
-    HttpCodes[HttpCodes["BadGateway"] = 502] = "BadGateway";
-    HttpCodes[HttpCodes["ServiceUnavailable"] = 503] = "ServiceUnavailable";
-    HttpCodes[HttpCodes["GatewayTimeout"] = 504] = "GatewayTimeout";
+	HttpCodes[HttpCodes["OK"] = 200] = "OK";
+	HttpCodes[HttpCodes["MultipleChoices"] = 300] = "MultipleChoices";
+	HttpCodes[HttpCodes["MovedPermanently"] = 301] = "MovedPermanently";
+	HttpCodes[HttpCodes["ResourceMoved"] = 302] = "ResourceMoved";
+	HttpCodes[HttpCodes["SeeOther"] = 303] = "SeeOther";
+	HttpCodes[HttpCodes["NotModified"] = 304] = "NotModified";
+	HttpCodes[HttpCodes["UseProxy"] = 305] = "UseProxy";
+	HttpCodes[HttpCodes["SwitchProxy"] = 306] = "SwitchProxy";
+	HttpCodes[HttpCodes["TemporaryRedirect"] = 307] = "TemporaryRedirect";
+	HttpCodes[HttpCodes["PermanentRedirect"] = 308] = "PermanentRedirect";
+	HttpCodes[HttpCodes["BadRequest"] = 400] = "BadRequest";
+	HttpCodes[HttpCodes["Unauthorized"] = 401] = "Unauthorized";
+	HttpCodes[HttpCodes["PaymentRequired"] = 402] = "PaymentRequired";
+	HttpCodes[HttpCodes["Forbidden"] = 403] = "Forbidden";
+	HttpCodes[HttpCodes["NotFound"] = 404] = "NotFound";
+	HttpCodes[HttpCodes["MethodNotAllowed"] = 405] = "MethodNotAllowed";
+	HttpCodes[HttpCodes["NotAcceptable"] = 406] = "NotAcceptable";
+	HttpCodes[HttpCodes["ProxyAuthenticationRequired"] = 407] = "ProxyAuthenticationRequired";
+	HttpCodes[HttpCodes["RequestTimeout"] = 408] = "RequestTimeout";
+	HttpCodes[HttpCodes["Conflict"] = 409] = "Conflict";
+	HttpCodes[HttpCodes["Gone"] = 410] = "Gone";
+	HttpCodes[HttpCodes["TooManyRequests"] = 429] = "TooManyRequests";
+	HttpCodes[HttpCodes["InternalServerError"] = 500] = "InternalServerError";
+	HttpCodes[HttpCodes["NotImplemented"] = 501] = "NotImplemented";
+	HttpCodes[HttpCodes["BadGateway"] = 502] = "BadGateway";
+	HttpCodes[HttpCodes["ServiceUnavailable"] = 503] = "ServiceUnavailable";
+	HttpCodes[HttpCodes["GatewayTimeout"] = 504] = "GatewayTimeout";
 })(HttpCodes || (HttpCodes = {}));
 var Headers;
 (function (Headers) {
-    Headers["Accept"] = "accept";
-    Headers["ContentType"] = "content-type";
+	Headers["Accept"] = "accept";
+	Headers["ContentType"] = "content-type";
 })(Headers || (Headers = {}));
 var MediaTypes;
 (function (MediaTypes) {
-    MediaTypes["ApplicationJson"] = "application/json";
+	MediaTypes["ApplicationJson"] = "application/json";
 })(MediaTypes || (MediaTypes = {}));
 function lib_getProxyUrl(serverUrl) {
-    const proxyUrl = getProxyUrl(new URL(serverUrl));
-    return proxyUrl ? proxyUrl.href : '';
+	const proxyUrl = getProxyUrl(new URL(serverUrl));
+	return proxyUrl ? proxyUrl.href : '';
 }
 const HttpRedirectCodes = [
-    HttpCodes.MovedPermanently,
-    HttpCodes.ResourceMoved,
-    HttpCodes.SeeOther,
-    HttpCodes.TemporaryRedirect,
-    HttpCodes.PermanentRedirect
+	HttpCodes.MovedPermanently,
+	HttpCodes.ResourceMoved,
+	HttpCodes.SeeOther,
+	HttpCodes.TemporaryRedirect,
+	HttpCodes.PermanentRedirect
 ];
 const HttpResponseRetryCodes = [
-    HttpCodes.BadGateway,
-    HttpCodes.ServiceUnavailable,
-    HttpCodes.GatewayTimeout
+	HttpCodes.BadGateway,
+	HttpCodes.ServiceUnavailable,
+	HttpCodes.GatewayTimeout
 ];
 const RetryableHttpVerbs = ['OPTIONS', 'GET', 'DELETE', 'HEAD'];
 const ExponentialBackoffCeiling = 10;
 const ExponentialBackoffTimeSlice = 5;
 class HttpClientError extends Error {
-    constructor(message, statusCode) {
-        super(message);
-        this.name = 'HttpClientError';
-        this.statusCode = statusCode;
-        Object.setPrototypeOf(this, HttpClientError.prototype);
-    }
+	constructor(message, statusCode) {
+		super(message);
+		this.name = 'HttpClientError';
+		this.statusCode = statusCode;
+		Object.setPrototypeOf(this, HttpClientError.prototype);
+	}
 }
 class HttpClientResponse {
-    constructor(message) {
-        this.message = message;
-    }
-    readBody() {
-        return __awaiter(this, void 0, void 0, function* () {
-            return new Promise((resolve) => __awaiter(this, void 0, void 0, function* () {
-                let output = Buffer.alloc(0);
-                this.message.on('data', (chunk) => {
-                    output = Buffer.concat([output, chunk]);
-                });
-                this.message.on('end', () => {
-                    resolve(output.toString());
-                });
-            }));
-        });
-    }
-    readBodyBuffer() {
-        return __awaiter(this, void 0, void 0, function* () {
-            return new Promise((resolve) => __awaiter(this, void 0, void 0, function* () {
-                const chunks = [];
-                this.message.on('data', (chunk) => {
-                    chunks.push(chunk);
-                });
-                this.message.on('end', () => {
-                    resolve(Buffer.concat(chunks));
-                });
-            }));
-        });
-    }
+	constructor(message) {
+		this.message = message;
+	}
+	readBody() {
+		return __awaiter(this, void 0, void 0, function* () {
+			return new Promise((resolve) => __awaiter(this, void 0, void 0, function* () {
+				let output = Buffer.alloc(0);
+				this.message.on('data', (chunk) => {
+					output = Buffer.concat([output, chunk]);
+				});
+				this.message.on('end', () => {
+					resolve(output.toString());
+				});
+			}));
+		});
+	}
+	readBodyBuffer() {
+		return __awaiter(this, void 0, void 0, function* () {
+			return new Promise((resolve) => __awaiter(this, void 0, void 0, function* () {
+				const chunks = [];
+				this.message.on('data', (chunk) => {
+					chunks.push(chunk);
+				});
+				this.message.on('end', () => {
+					resolve(Buffer.concat(chunks));
+				});
+			}));
+		});
+	}
 }
 function isHttps(requestUrl) {
-    const parsedUrl = new URL(requestUrl);
-    return parsedUrl.protocol === 'https:';
+	const parsedUrl = new URL(requestUrl);
+	return parsedUrl.protocol === 'https:';
 }
 class HttpClient {
-    constructor(userAgent, handlers, requestOptions) {
-        this._ignoreSslError = false;
-        this._allowRedirects = true;
-        this._allowRedirectDowngrade = false;
-        this._maxRedirects = 50;
-        this._allowRetries = false;
-        this._maxRetries = 1;
-        this._keepAlive = false;
-        this._disposed = false;
-        this.userAgent = this._getUserAgentWithOrchestrationId(userAgent);
-        this.handlers = handlers || [];
-        this.requestOptions = requestOptions;
-        if (requestOptions) {
-            if (requestOptions.ignoreSslError != null) {
-                this._ignoreSslError = requestOptions.ignoreSslError;
-            }
-            this._socketTimeout = requestOptions.socketTimeout;
-            if (requestOptions.allowRedirects != null) {
-                this._allowRedirects = requestOptions.allowRedirects;
-            }
-            if (requestOptions.allowRedirectDowngrade != null) {
-                this._allowRedirectDowngrade = requestOptions.allowRedirectDowngrade;
-            }
-            if (requestOptions.maxRedirects != null) {
-                this._maxRedirects = Math.max(requestOptions.maxRedirects, 0);
-            }
-            if (requestOptions.keepAlive != null) {
-                this._keepAlive = requestOptions.keepAlive;
-            }
-            if (requestOptions.allowRetries != null) {
-                this._allowRetries = requestOptions.allowRetries;
-            }
-            if (requestOptions.maxRetries != null) {
-                this._maxRetries = requestOptions.maxRetries;
-            }
-        }
-    }
-    options(requestUrl, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('OPTIONS', requestUrl, null, additionalHeaders || {});
-        });
-    }
-    get(requestUrl, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('GET', requestUrl, null, additionalHeaders || {});
-        });
-    }
-    del(requestUrl, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('DELETE', requestUrl, null, additionalHeaders || {});
-        });
-    }
-    post(requestUrl, data, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('POST', requestUrl, data, additionalHeaders || {});
-        });
-    }
-    patch(requestUrl, data, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('PATCH', requestUrl, data, additionalHeaders || {});
-        });
-    }
-    put(requestUrl, data, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('PUT', requestUrl, data, additionalHeaders || {});
-        });
-    }
-    head(requestUrl, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request('HEAD', requestUrl, null, additionalHeaders || {});
-        });
-    }
-    sendStream(verb, requestUrl, stream, additionalHeaders) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return this.request(verb, requestUrl, stream, additionalHeaders);
-        });
-    }
-    getJson(requestUrl_1) {
-        return __awaiter(this, arguments, void 0, function* (requestUrl, additionalHeaders = {}) {
-            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
-            const res = yield this.get(requestUrl, additionalHeaders);
-            return this._processResponse(res, this.requestOptions);
-        });
-    }
-    postJson(requestUrl_1, obj_1) {
-        return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
-            const data = JSON.stringify(obj, null, 2);
-            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
-            additionalHeaders[Headers.ContentType] =
-                this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
-            const res = yield this.post(requestUrl, data, additionalHeaders);
-            return this._processResponse(res, this.requestOptions);
-        });
-    }
-    putJson(requestUrl_1, obj_1) {
-        return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
-            const data = JSON.stringify(obj, null, 2);
-            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
-            additionalHeaders[Headers.ContentType] =
-                this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
-            const res = yield this.put(requestUrl, data, additionalHeaders);
-            return this._processResponse(res, this.requestOptions);
-        });
-    }
-    patchJson(requestUrl_1, obj_1) {
-        return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
-            const data = JSON.stringify(obj, null, 2);
-            additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
-            additionalHeaders[Headers.ContentType] =
-                this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
-            const res = yield this.patch(requestUrl, data, additionalHeaders);
-            return this._processResponse(res, this.requestOptions);
-        });
-    }
-    request(verb, requestUrl, data, headers) {
-        return __awaiter(this, void 0, void 0, function* () {
-            if (this._disposed) {
-                throw new Error('Client has already been disposed.');
-            }
-            const parsedUrl = new URL(requestUrl);
-            let info = this._prepareRequest(verb, parsedUrl, headers);
-            // Only perform retries on reads since writes may not be idempotent.
-            const maxTries = this._allowRetries && RetryableHttpVerbs.includes(verb)
-                ? this._maxRetries + 1
-                : 1;
-            let numTries = 0;
-            let response;
-            do {
-                response = yield this.requestRaw(info, data);
-                // Check if it's an authentication challenge
-                if (response &&
-                    response.message &&
-                    response.message.statusCode === HttpCodes.Unauthorized) {
-                    let authenticationHandler;
-                    for (const handler of this.handlers) {
-                        if (handler.canHandleAuthentication(response)) {
-                            authenticationHandler = handler;
-                            break;
-                        }
-                    }
-                    if (authenticationHandler) {
-                        return authenticationHandler.handleAuthentication(this, info, data);
-                    }
-                    else {
-                        // We have received an unauthorized response but have no handlers to handle it.
-                        // Let the response return to the caller.
-                        return response;
-                    }
-                }
-                let redirectsRemaining = this._maxRedirects;
-                while (response.message.statusCode &&
-                    HttpRedirectCodes.includes(response.message.statusCode) &&
-                    this._allowRedirects &&
-                    redirectsRemaining > 0) {
-                    const redirectUrl = response.message.headers['location'];
-                    if (!redirectUrl) {
-                        // if there's no location to redirect to, we won't
-                        break;
-                    }
-                    const parsedRedirectUrl = new URL(redirectUrl);
-                    if (parsedUrl.protocol === 'https:' &&
-                        parsedUrl.protocol !== parsedRedirectUrl.protocol &&
-                        !this._allowRedirectDowngrade) {
-                        throw new Error('Redirect from HTTPS to HTTP protocol. This downgrade is not allowed for security reasons. If you want to allow this behavior, set the allowRedirectDowngrade option to true.');
-                    }
-                    // we need to finish reading the response before reassigning response
-                    // which will leak the open socket.
-                    yield response.readBody();
-                    // strip authorization header if redirected to a different hostname
-                    if (parsedRedirectUrl.hostname !== parsedUrl.hostname) {
-                        for (const header in headers) {
-                            // header names are case insensitive
-                            if (header.toLowerCase() === 'authorization') {
-                                delete headers[header];
-                            }
-                        }
-                    }
-                    // let's make the request with the new redirectUrl
-                    info = this._prepareRequest(verb, parsedRedirectUrl, headers);
-                    response = yield this.requestRaw(info, data);
-                    redirectsRemaining--;
-                }
-                if (!response.message.statusCode ||
-                    !HttpResponseRetryCodes.includes(response.message.statusCode)) {
-                    // If not a retry code, return immediately instead of retrying
-                    return response;
-                }
-                numTries += 1;
-                if (numTries < maxTries) {
-                    yield response.readBody();
-                    yield this._performExponentialBackoff(numTries);
-                }
-            } while (numTries < maxTries);
-            return response;
-        });
-    }
-    dispose() {
-        if (this._agent) {
-            this._agent.destroy();
-        }
-        this._disposed = true;
-    }
-    requestRaw(info, data) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return new Promise((resolve, reject) => {
-                function callbackForResult(err, res) {
-                    if (err) {
-                        reject(err);
-                    }
-                    else if (!res) {
-                        // If `err` is not passed, then `res` must be passed.
-                        reject(new Error('Unknown error'));
-                    }
-                    else {
-                        resolve(res);
-                    }
-                }
-                this.requestRawWithCallback(info, data, callbackForResult);
-            });
-        });
-    }
-    requestRawWithCallback(info, data, onResult) {
-        if (typeof data === 'string') {
-            if (!info.options.headers) {
-                info.options.headers = {};
-            }
-            info.options.headers['Content-Length'] = Buffer.byteLength(data, 'utf8');
-        }
-        let callbackCalled = false;
-        function handleResult(err, res) {
-            if (!callbackCalled) {
-                callbackCalled = true;
-                onResult(err, res);
-            }
-        }
-        const req = info.httpModule.request(info.options, (msg) => {
-            const res = new HttpClientResponse(msg);
-            handleResult(undefined, res);
-        });
-        let socket;
-        req.on('socket', sock => {
-            socket = sock;
-        });
-        // If we ever get disconnected, we want the socket to timeout eventually
-        req.setTimeout(this._socketTimeout || 3 * 60000, () => {
-            if (socket) {
-                socket.end();
-            }
-            handleResult(new Error(`Request timeout: ${info.options.path}`));
-        });
-        req.on('error', function (err) {
-            // err has statusCode property
-            // res should have headers
-            handleResult(err);
-        });
-        if (data && typeof data === 'string') {
-            req.write(data, 'utf8');
-        }
-        if (data && typeof data !== 'string') {
-            data.on('close', function () {
-                req.end();
-            });
-            data.pipe(req);
-        }
-        else {
-            req.end();
-        }
-    }
-    getAgent(serverUrl) {
-        const parsedUrl = new URL(serverUrl);
-        return this._getAgent(parsedUrl);
-    }
-    getAgentDispatcher(serverUrl) {
-        const parsedUrl = new URL(serverUrl);
-        const proxyUrl = getProxyUrl(parsedUrl);
-        const useProxy = proxyUrl && proxyUrl.hostname;
-        if (!useProxy) {
-            return;
-        }
-        return this._getProxyAgentDispatcher(parsedUrl, proxyUrl);
-    }
-    _prepareRequest(method, requestUrl, headers) {
-        const info = {};
-        info.parsedUrl = requestUrl;
-        const usingSsl = info.parsedUrl.protocol === 'https:';
-        info.httpModule = usingSsl ? external_https_namespaceObject : external_http_namespaceObject;
-        const defaultPort = usingSsl ? 443 : 80;
-        info.options = {};
-        info.options.host = info.parsedUrl.hostname;
-        info.options.port = info.parsedUrl.port
-            ? parseInt(info.parsedUrl.port)
-            : defaultPort;
-        info.options.path =
-            (info.parsedUrl.pathname || '') + (info.parsedUrl.search || '');
-        info.options.method = method;
-        info.options.headers = this._mergeHeaders(headers);
-        if (this.userAgent != null) {
-            info.options.headers['user-agent'] = this.userAgent;
-        }
-        info.options.agent = this._getAgent(info.parsedUrl);
-        // gives handlers an opportunity to participate
-        if (this.handlers) {
-            for (const handler of this.handlers) {
-                handler.prepareRequest(info.options);
-            }
-        }
-        return info;
-    }
-    _mergeHeaders(headers) {
-        if (this.requestOptions && this.requestOptions.headers) {
-            return Object.assign({}, lowercaseKeys(this.requestOptions.headers), lowercaseKeys(headers || {}));
-        }
-        return lowercaseKeys(headers || {});
-    }
-    _getExistingOrDefaultHeader(additionalHeaders, header, _default) {
-        let clientHeader;
-        if (this.requestOptions && this.requestOptions.headers) {
-            const headerValue = lowercaseKeys(this.requestOptions.headers)[header];
-            if (headerValue) {
-                clientHeader =
-                    typeof headerValue === 'number' ? headerValue.toString() : headerValue;
-            }
-        }
-        const additionalValue = additionalHeaders[header];
-        if (additionalValue !== undefined) {
-            return typeof additionalValue === 'number'
-                ? additionalValue.toString()
-                : additionalValue;
-        }
-        if (clientHeader !== undefined) {
-            return clientHeader;
-        }
-        return _default;
-    }
-    _getExistingOrDefaultContentTypeHeader(additionalHeaders, _default) {
-        let clientHeader;
-        if (this.requestOptions && this.requestOptions.headers) {
-            const headerValue = lowercaseKeys(this.requestOptions.headers)[Headers.ContentType];
-            if (headerValue) {
-                if (typeof headerValue === 'number') {
-                    clientHeader = String(headerValue);
-                }
-                else if (Array.isArray(headerValue)) {
-                    clientHeader = headerValue.join(', ');
-                }
-                else {
-                    clientHeader = headerValue;
-                }
-            }
-        }
-        const additionalValue = additionalHeaders[Headers.ContentType];
-        // Return the first non-undefined value, converting numbers or arrays to strings if necessary
-        if (additionalValue !== undefined) {
-            if (typeof additionalValue === 'number') {
-                return String(additionalValue);
-            }
-            else if (Array.isArray(additionalValue)) {
-                return additionalValue.join(', ');
-            }
-            else {
-                return additionalValue;
-            }
-        }
-        if (clientHeader !== undefined) {
-            return clientHeader;
-        }
-        return _default;
-    }
-    _getAgent(parsedUrl) {
-        let agent;
-        const proxyUrl = getProxyUrl(parsedUrl);
-        const useProxy = proxyUrl && proxyUrl.hostname;
-        if (this._keepAlive && useProxy) {
-            agent = this._proxyAgent;
-        }
-        if (!useProxy) {
-            agent = this._agent;
-        }
-        // if agent is already assigned use that agent.
-        if (agent) {
-            return agent;
-        }
-        const usingSsl = parsedUrl.protocol === 'https:';
-        let maxSockets = 100;
-        if (this.requestOptions) {
-            maxSockets = this.requestOptions.maxSockets || external_http_.globalAgent.maxSockets;
-        }
-        // This is `useProxy` again, but we need to check `proxyURl` directly for TypeScripts's flow analysis.
-        if (proxyUrl && proxyUrl.hostname) {
-            const agentOptions = {
-                maxSockets,
-                keepAlive: this._keepAlive,
-                proxy: Object.assign(Object.assign({}, ((proxyUrl.username || proxyUrl.password) && {
-                    proxyAuth: `${proxyUrl.username}:${proxyUrl.password}`
-                })), { host: proxyUrl.hostname, port: proxyUrl.port })
-            };
-            let tunnelAgent;
-            const overHttps = proxyUrl.protocol === 'https:';
-            if (usingSsl) {
-                tunnelAgent = overHttps ? tunnel.httpsOverHttps : tunnel.httpsOverHttp;
-            }
-            else {
-                tunnelAgent = overHttps ? tunnel.httpOverHttps : tunnel.httpOverHttp;
-            }
-            agent = tunnelAgent(agentOptions);
-            this._proxyAgent = agent;
-        }
-        // if tunneling agent isn't assigned create a new agent
-        if (!agent) {
-            const options = { keepAlive: this._keepAlive, maxSockets };
-            agent = usingSsl ? new external_https_.Agent(options) : new external_http_.Agent(options);
-            this._agent = agent;
-        }
-        if (usingSsl && this._ignoreSslError) {
-            // we don't want to set NODE_TLS_REJECT_UNAUTHORIZED=0 since that will affect request for entire process
-            // http.RequestOptions doesn't expose a way to modify RequestOptions.agent.options
-            // we have to cast it to any and change it directly
-            agent.options = Object.assign(agent.options || {}, {
-                rejectUnauthorized: false
-            });
-        }
-        return agent;
-    }
-    _getProxyAgentDispatcher(parsedUrl, proxyUrl) {
-        let proxyAgent;
-        if (this._keepAlive) {
-            proxyAgent = this._proxyAgentDispatcher;
-        }
-        // if agent is already assigned use that agent.
-        if (proxyAgent) {
-            return proxyAgent;
-        }
-        const usingSsl = parsedUrl.protocol === 'https:';
-        proxyAgent = new ProxyAgent(Object.assign({ uri: proxyUrl.href, pipelining: !this._keepAlive ? 0 : 1 }, ((proxyUrl.username || proxyUrl.password) && {
-            token: `Basic ${Buffer.from(`${proxyUrl.username}:${proxyUrl.password}`).toString('base64')}`
-        })));
-        this._proxyAgentDispatcher = proxyAgent;
-        if (usingSsl && this._ignoreSslError) {
-            // we don't want to set NODE_TLS_REJECT_UNAUTHORIZED=0 since that will affect request for entire process
-            // http.RequestOptions doesn't expose a way to modify RequestOptions.agent.options
-            // we have to cast it to any and change it directly
-            proxyAgent.options = Object.assign(proxyAgent.options.requestTls || {}, {
-                rejectUnauthorized: false
-            });
-        }
-        return proxyAgent;
-    }
-    _getUserAgentWithOrchestrationId(userAgent) {
-        const baseUserAgent = userAgent || 'actions/http-client';
-        const orchId = process.env['ACTIONS_ORCHESTRATION_ID'];
-        if (orchId) {
-            // Sanitize the orchestration ID to ensure it contains only valid characters
-            // Valid characters: 0-9, a-z, _, -, .
-            const sanitizedId = orchId.replace(/[^a-z0-9_.-]/gi, '_');
-            return `${baseUserAgent} actions_orchestration_id/${sanitizedId}`;
-        }
-        return baseUserAgent;
-    }
-    _performExponentialBackoff(retryNumber) {
-        return __awaiter(this, void 0, void 0, function* () {
-            retryNumber = Math.min(ExponentialBackoffCeiling, retryNumber);
-            const ms = ExponentialBackoffTimeSlice * Math.pow(2, retryNumber);
-            return new Promise(resolve => setTimeout(() => resolve(), ms));
-        });
-    }
-    _processResponse(res, options) {
-        return __awaiter(this, void 0, void 0, function* () {
-            return new Promise((resolve, reject) => __awaiter(this, void 0, void 0, function* () {
-                const statusCode = res.message.statusCode || 0;
-                const response = {
-                    statusCode,
-                    result: null,
-                    headers: {}
-                };
-                // not found leads to null obj returned
-                if (statusCode === HttpCodes.NotFound) {
-                    resolve(response);
-                }
-                // get the result from the body
-                function dateTimeDeserializer(key, value) {
-                    if (typeof value === 'string') {
-                        const a = new Date(value);
-                        if (!isNaN(a.valueOf())) {
-                            return a;
-                        }
-                    }
-                    return value;
-                }
-                let obj;
-                let contents;
-                try {
-                    contents = yield res.readBody();
-                    if (contents && contents.length > 0) {
-                        if (options && options.deserializeDates) {
-                            obj = JSON.parse(contents, dateTimeDeserializer);
-                        }
-                        else {
-                            obj = JSON.parse(contents);
-                        }
-                        response.result = obj;
-                    }
-                    response.headers = res.message.headers;
-                }
-                catch (err) {
-                    // Invalid resource (contents not json);  leaving result obj null
-                }
-                // note that 3xx redirects are handled by the http layer.
-                if (statusCode > 299) {
-                    let msg;
-                    // if exception/error in body, attempt to get better error
-                    if (obj && obj.message) {
-                        msg = obj.message;
-                    }
-                    else if (contents && contents.length > 0) {
-                        // it may be the case that the exception is in the body message as string
-                        msg = contents;
-                    }
-                    else {
-                        msg = `Failed request: (${statusCode})`;
-                    }
-                    const err = new HttpClientError(msg, statusCode);
-                    err.result = response.result;
-                    reject(err);
-                }
-                else {
-                    resolve(response);
-                }
-            }));
-        });
-    }
+	constructor(userAgent, handlers, requestOptions) {
+		this._ignoreSslError = false;
+		this._allowRedirects = true;
+		this._allowRedirectDowngrade = false;
+		this._maxRedirects = 50;
+		this._allowRetries = false;
+		this._maxRetries = 1;
+		this._keepAlive = false;
+		this._disposed = false;
+		this.userAgent = this._getUserAgentWithOrchestrationId(userAgent);
+		this.handlers = handlers || [];
+		this.requestOptions = requestOptions;
+		if (requestOptions) {
+			if (requestOptions.ignoreSslError != null) {
+				this._ignoreSslError = requestOptions.ignoreSslError;
+			}
+			this._socketTimeout = requestOptions.socketTimeout;
+			if (requestOptions.allowRedirects != null) {
+				this._allowRedirects = requestOptions.allowRedirects;
+			}
+			if (requestOptions.allowRedirectDowngrade != null) {
+				this._allowRedirectDowngrade = requestOptions.allowRedirectDowngrade;
+			}
+			if (requestOptions.maxRedirects != null) {
+				this._maxRedirects = Math.max(requestOptions.maxRedirects, 0);
+			}
+			if (requestOptions.keepAlive != null) {
+				this._keepAlive = requestOptions.keepAlive;
+			}
+			if (requestOptions.allowRetries != null) {
+				this._allowRetries = requestOptions.allowRetries;
+			}
+			if (requestOptions.maxRetries != null) {
+				this._maxRetries = requestOptions.maxRetries;
+			}
+		}
+	}
+	options(requestUrl, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('OPTIONS', requestUrl, null, additionalHeaders || {});
+		});
+	}
+	get(requestUrl, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('GET', requestUrl, null, additionalHeaders || {});
+		});
+	}
+	del(requestUrl, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('DELETE', requestUrl, null, additionalHeaders || {});
+		});
+	}
+	post(requestUrl, data, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('POST', requestUrl, data, additionalHeaders || {});
+		});
+	}
+	patch(requestUrl, data, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('PATCH', requestUrl, data, additionalHeaders || {});
+		});
+	}
+	put(requestUrl, data, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('PUT', requestUrl, data, additionalHeaders || {});
+		});
+	}
+	head(requestUrl, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request('HEAD', requestUrl, null, additionalHeaders || {});
+		});
+	}
+	sendStream(verb, requestUrl, stream, additionalHeaders) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return this.request(verb, requestUrl, stream, additionalHeaders);
+		});
+	}
+	getJson(requestUrl_1) {
+		return __awaiter(this, arguments, void 0, function* (requestUrl, additionalHeaders = {}) {
+			additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+			const res = yield this.get(requestUrl, additionalHeaders);
+			return this._processResponse(res, this.requestOptions);
+		});
+	}
+	postJson(requestUrl_1, obj_1) {
+		return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
+			const data = JSON.stringify(obj, null, 2);
+			additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+			additionalHeaders[Headers.ContentType] =
+				this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
+			const res = yield this.post(requestUrl, data, additionalHeaders);
+			return this._processResponse(res, this.requestOptions);
+		});
+	}
+	putJson(requestUrl_1, obj_1) {
+		return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
+			const data = JSON.stringify(obj, null, 2);
+			additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+			additionalHeaders[Headers.ContentType] =
+				this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
+			const res = yield this.put(requestUrl, data, additionalHeaders);
+			return this._processResponse(res, this.requestOptions);
+		});
+	}
+	patchJson(requestUrl_1, obj_1) {
+		return __awaiter(this, arguments, void 0, function* (requestUrl, obj, additionalHeaders = {}) {
+			const data = JSON.stringify(obj, null, 2);
+			additionalHeaders[Headers.Accept] = this._getExistingOrDefaultHeader(additionalHeaders, Headers.Accept, MediaTypes.ApplicationJson);
+			additionalHeaders[Headers.ContentType] =
+				this._getExistingOrDefaultContentTypeHeader(additionalHeaders, MediaTypes.ApplicationJson);
+			const res = yield this.patch(requestUrl, data, additionalHeaders);
+			return this._processResponse(res, this.requestOptions);
+		});
+	}
+	request(verb, requestUrl, data, headers) {
+		return __awaiter(this, void 0, void 0, function* () {
+			if (this._disposed) {
+				throw new Error('Client has already been disposed.');
+			}
+			const parsedUrl = new URL(requestUrl);
+			let info = this._prepareRequest(verb, parsedUrl, headers);
+			// Only perform retries on reads since writes may not be idempotent.
+			const maxTries = this._allowRetries && RetryableHttpVerbs.includes(verb)
+				? this._maxRetries + 1
+				: 1;
+			let numTries = 0;
+			let response;
+			do {
+				response = yield this.requestRaw(info, data);
+				// Check if it's an authentication challenge
+				if (response &&
+					response.message &&
+					response.message.statusCode === HttpCodes.Unauthorized) {
+					let authenticationHandler;
+					for (const handler of this.handlers) {
+						if (handler.canHandleAuthentication(response)) {
+							authenticationHandler = handler;
+							break;
+						}
+					}
+					if (authenticationHandler) {
+						return authenticationHandler.handleAuthentication(this, info, data);
+					}
+					else {
+						// We have received an unauthorized response but have no handlers to handle it.
+						// Let the response return to the caller.
+						return response;
+					}
+				}
+				let redirectsRemaining = this._maxRedirects;
+				while (response.message.statusCode &&
+					HttpRedirectCodes.includes(response.message.statusCode) &&
+					this._allowRedirects &&
+					redirectsRemaining > 0) {
+					const redirectUrl = response.message.headers['location'];
+					if (!redirectUrl) {
+						// if there's no location to redirect to, we won't
+						break;
+					}
+					const parsedRedirectUrl = new URL(redirectUrl);
+					if (parsedUrl.protocol === 'https:' &&
+						parsedUrl.protocol !== parsedRedirectUrl.protocol &&
+						!this._allowRedirectDowngrade) {
+						throw new Error('Redirect from HTTPS to HTTP protocol. This downgrade is not allowed for security reasons. If you want to allow this behavior, set the allowRedirectDowngrade option to true.');
+					}
+					// we need to finish reading the response before reassigning response
+					// which will leak the open socket.
+					yield response.readBody();
+					// strip authorization header if redirected to a different hostname
+					if (parsedRedirectUrl.hostname !== parsedUrl.hostname) {
+						for (const header in headers) {
+							// header names are case insensitive
+							if (header.toLowerCase() === 'authorization') {
+								delete headers[header];
+							}
+						}
+					}
+					// let's make the request with the new redirectUrl
+					info = this._prepareRequest(verb, parsedRedirectUrl, headers);
+					response = yield this.requestRaw(info, data);
+					redirectsRemaining--;
+				}
+				if (!response.message.statusCode ||
+					!HttpResponseRetryCodes.includes(response.message.statusCode)) {
+					// If not a retry code, return immediately instead of retrying
+					return response;
+				}
+				numTries += 1;
+				if (numTries < maxTries) {
+					yield response.readBody();
+					yield this._performExponentialBackoff(numTries);
+				}
+			} while (numTries < maxTries);
+			return response;
+		});
+	}
+	dispose() {
+		if (this._agent) {
+			this._agent.destroy();
+		}
+		this._disposed = true;
+	}
+	requestRaw(info, data) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return new Promise((resolve, reject) => {
+				function callbackForResult(err, res) {
+					if (err) {
+						reject(err);
+					}
+					else if (!res) {
+						// If `err` is not passed, then `res` must be passed.
+						reject(new Error('Unknown error'));
+					}
+					else {
+						resolve(res);
+					}
+				}
+				this.requestRawWithCallback(info, data, callbackForResult);
+			});
+		});
+	}
+	requestRawWithCallback(info, data, onResult) {
+		if (typeof data === 'string') {
+			if (!info.options.headers) {
+				info.options.headers = {};
+			}
+			info.options.headers['Content-Length'] = Buffer.byteLength(data, 'utf8');
+		}
+		let callbackCalled = false;
+		function handleResult(err, res) {
+			if (!callbackCalled) {
+				callbackCalled = true;
+				onResult(err, res);
+			}
+		}
+		const req = info.httpModule.request(info.options, (msg) => {
+			const res = new HttpClientResponse(msg);
+			handleResult(undefined, res);
+		});
+		let socket;
+		req.on('socket', sock => {
+			socket = sock;
+		});
+		// If we ever get disconnected, we want the socket to timeout eventually
+		req.setTimeout(this._socketTimeout || 3 * 60000, () => {
+			if (socket) {
+				socket.end();
+			}
+			handleResult(new Error(`Request timeout: ${info.options.path}`));
+		});
+		req.on('error', function (err) {
+			// err has statusCode property
+			// res should have headers
+			handleResult(err);
+		});
+		if (data && typeof data === 'string') {
+			req.write(data, 'utf8');
+		}
+		if (data && typeof data !== 'string') {
+			data.on('close', function () {
+				req.end();
+			});
+			data.pipe(req);
+		}
+		else {
+			req.end();
+		}
+	}
+	getAgent(serverUrl) {
+		const parsedUrl = new URL(serverUrl);
+		return this._getAgent(parsedUrl);
+	}
+	getAgentDispatcher(serverUrl) {
+		const parsedUrl = new URL(serverUrl);
+		const proxyUrl = getProxyUrl(parsedUrl);
+		const useProxy = proxyUrl && proxyUrl.hostname;
+		if (!useProxy) {
+			return;
+		}
+		return this._getProxyAgentDispatcher(parsedUrl, proxyUrl);
+	}
+	_prepareRequest(method, requestUrl, headers) {
+		const info = {};
+		info.parsedUrl = requestUrl;
+		const usingSsl = info.parsedUrl.protocol === 'https:';
+		info.httpModule = usingSsl ? external_https_namespaceObject : external_http_namespaceObject;
+		const defaultPort = usingSsl ? 443 : 80;
+		info.options = {};
+		info.options.host = info.parsedUrl.hostname;
+		info.options.port = info.parsedUrl.port
+			? parseInt(info.parsedUrl.port)
+			: defaultPort;
+		info.options.path =
+			(info.parsedUrl.pathname || '') + (info.parsedUrl.search || '');
+		info.options.method = method;
+		info.options.headers = this._mergeHeaders(headers);
+		if (this.userAgent != null) {
+			info.options.headers['user-agent'] = this.userAgent;
+		}
+		info.options.agent = this._getAgent(info.parsedUrl);
+		// gives handlers an opportunity to participate
+		if (this.handlers) {
+			for (const handler of this.handlers) {
+				handler.prepareRequest(info.options);
+			}
+		}
+		return info;
+	}
+	_mergeHeaders(headers) {
+		if (this.requestOptions && this.requestOptions.headers) {
+			return Object.assign({}, lowercaseKeys(this.requestOptions.headers), lowercaseKeys(headers || {}));
+		}
+		return lowercaseKeys(headers || {});
+	}
+	_getExistingOrDefaultHeader(additionalHeaders, header, _default) {
+		let clientHeader;
+		if (this.requestOptions && this.requestOptions.headers) {
+			const headerValue = lowercaseKeys(this.requestOptions.headers)[header];
+			if (headerValue) {
+				clientHeader =
+					typeof headerValue === 'number' ? headerValue.toString() : headerValue;
+			}
+		}
+		const additionalValue = additionalHeaders[header];
+		if (additionalValue !== undefined) {
+			return typeof additionalValue === 'number'
+				? additionalValue.toString()
+				: additionalValue;
+		}
+		if (clientHeader !== undefined) {
+			return clientHeader;
+		}
+		return _default;
+	}
+	_getExistingOrDefaultContentTypeHeader(additionalHeaders, _default) {
+		let clientHeader;
+		if (this.requestOptions && this.requestOptions.headers) {
+			const headerValue = lowercaseKeys(this.requestOptions.headers)[Headers.ContentType];
+			if (headerValue) {
+				if (typeof headerValue === 'number') {
+					clientHeader = String(headerValue);
+				}
+				else if (Array.isArray(headerValue)) {
+					clientHeader = headerValue.join(', ');
+				}
+				else {
+					clientHeader = headerValue;
+				}
+			}
+		}
+		const additionalValue = additionalHeaders[Headers.ContentType];
+		// Return the first non-undefined value, converting numbers or arrays to strings if necessary
+		if (additionalValue !== undefined) {
+			if (typeof additionalValue === 'number') {
+				return String(additionalValue);
+			}
+			else if (Array.isArray(additionalValue)) {
+				return additionalValue.join(', ');
+			}
+			else {
+				return additionalValue;
+			}
+		}
+		if (clientHeader !== undefined) {
+			return clientHeader;
+		}
+		return _default;
+	}
+	_getAgent(parsedUrl) {
+		let agent;
+		const proxyUrl = getProxyUrl(parsedUrl);
+		const useProxy = proxyUrl && proxyUrl.hostname;
+		if (this._keepAlive && useProxy) {
+			agent = this._proxyAgent;
+		}
+		if (!useProxy) {
+			agent = this._agent;
+		}
+		// if agent is already assigned use that agent.
+		if (agent) {
+			return agent;
+		}
+		const usingSsl = parsedUrl.protocol === 'https:';
+		let maxSockets = 100;
+		if (this.requestOptions) {
+			maxSockets = this.requestOptions.maxSockets || external_http_.globalAgent.maxSockets;
+		}
+		// This is `useProxy` again, but we need to check `proxyURl` directly for TypeScripts's flow analysis.
+		if (proxyUrl && proxyUrl.hostname) {
+			const agentOptions = {
+				maxSockets,
+				keepAlive: this._keepAlive,
+				proxy: Object.assign(Object.assign({}, ((proxyUrl.username || proxyUrl.password) && {
+					proxyAuth: `${proxyUrl.username}:${proxyUrl.password}`
+				})), { host: proxyUrl.hostname, port: proxyUrl.port })
+			};
+			let tunnelAgent;
+			const overHttps = proxyUrl.protocol === 'https:';
+			if (usingSsl) {
+				tunnelAgent = overHttps ? tunnel.httpsOverHttps : tunnel.httpsOverHttp;
+			}
+			else {
+				tunnelAgent = overHttps ? tunnel.httpOverHttps : tunnel.httpOverHttp;
+			}
+			agent = tunnelAgent(agentOptions);
+			this._proxyAgent = agent;
+		}
+		// if tunneling agent isn't assigned create a new agent
+		if (!agent) {
+			const options = { keepAlive: this._keepAlive, maxSockets };
+			agent = usingSsl ? new external_https_.Agent(options) : new external_http_.Agent(options);
+			this._agent = agent;
+		}
+		if (usingSsl && this._ignoreSslError) {
+			// we don't want to set NODE_TLS_REJECT_UNAUTHORIZED=0 since that will affect request for entire process
+			// http.RequestOptions doesn't expose a way to modify RequestOptions.agent.options
+			// we have to cast it to any and change it directly
+			agent.options = Object.assign(agent.options || {}, {
+				rejectUnauthorized: false
+			});
+		}
+		return agent;
+	}
+	_getProxyAgentDispatcher(parsedUrl, proxyUrl) {
+		let proxyAgent;
+		if (this._keepAlive) {
+			proxyAgent = this._proxyAgentDispatcher;
+		}
+		// if agent is already assigned use that agent.
+		if (proxyAgent) {
+			return proxyAgent;
+		}
+		const usingSsl = parsedUrl.protocol === 'https:';
+		proxyAgent = new ProxyAgent(Object.assign({ uri: proxyUrl.href, pipelining: !this._keepAlive ? 0 : 1 }, ((proxyUrl.username || proxyUrl.password) && {
+			token: `Basic ${Buffer.from(`${proxyUrl.username}:${proxyUrl.password}`).toString('base64')}`
+		})));
+		this._proxyAgentDispatcher = proxyAgent;
+		if (usingSsl && this._ignoreSslError) {
+			// we don't want to set NODE_TLS_REJECT_UNAUTHORIZED=0 since that will affect request for entire process
+			// http.RequestOptions doesn't expose a way to modify RequestOptions.agent.options
+			// we have to cast it to any and change it directly
+			proxyAgent.options = Object.assign(proxyAgent.options.requestTls || {}, {
+				rejectUnauthorized: false
+			});
+		}
+		return proxyAgent;
+	}
+	_getUserAgentWithOrchestrationId(userAgent) {
+		const baseUserAgent = userAgent || 'actions/http-client';
+		const orchId = process.env['ACTIONS_ORCHESTRATION_ID'];
+		if (orchId) {
+			// Sanitize the orchestration ID to ensure it contains only valid characters
+			// Valid characters: 0-9, a-z, _, -, .
+			const sanitizedId = orchId.replace(/[^a-z0-9_.-]/gi, '_');
+			return `${baseUserAgent} actions_orchestration_id/${sanitizedId}`;
+		}
+		return baseUserAgent;
+	}
+	_performExponentialBackoff(retryNumber) {
+		return __awaiter(this, void 0, void 0, function* () {
+			retryNumber = Math.min(ExponentialBackoffCeiling, retryNumber);
+			const ms = ExponentialBackoffTimeSlice * Math.pow(2, retryNumber);
+			return new Promise(resolve => setTimeout(() => resolve(), ms));
+		});
+	}
+	_processResponse(res, options) {
+		return __awaiter(this, void 0, void 0, function* () {
+			return new Promise((resolve, reject) => __awaiter(this, void 0, void 0, function* () {
+				const statusCode = res.message.statusCode || 0;
+				const response = {
+					statusCode,
+					result: null,
+					headers: {}
+				};
+				// not found leads to null obj returned
+				if (statusCode === HttpCodes.NotFound) {
+					resolve(response);
+				}
+				// get the result from the body
+				function dateTimeDeserializer(key, value) {
+					if (typeof value === 'string') {
+						const a = new Date(value);
+						if (!isNaN(a.valueOf())) {
+							return a;
+						}
+					}
+					return value;
+				}
+				let obj;
+				let contents;
+				try {
+					contents = yield res.readBody();
+					if (contents && contents.length > 0) {
+						if (options && options.deserializeDates) {
+							obj = JSON.parse(contents, dateTimeDeserializer);
+						}
+						else {
+							obj = JSON.parse(contents);
+						}
+						response.result = obj;
+					}
+					response.headers = res.message.headers;
+				}
+				catch (err) {
+					// Invalid resource (contents not json);  leaving result obj null
+				}
+				// note that 3xx redirects are handled by the http layer.
+				if (statusCode > 299) {
+					let msg;
+					// if exception/error in body, attempt to get better error
+					if (obj && obj.message) {
+						msg = obj.message;
+					}
+					else if (contents && contents.length > 0) {
+						// it may be the case that the exception is in the body message as string
+						msg = contents;
+					}
+					else {
+						msg = `Failed request: (${statusCode})`;
+					}
+					const err = new HttpClientError(msg, statusCode);
+					err.result = response.result;
+					reject(err);
+				}
+				else {
+					resolve(response);
+				}
+			}));
+		});
+	}
 }
 const lowercaseKeys = (obj) => Object.keys(obj).reduce((c, k) => ((c[k.toLowerCase()] = obj[k]), c), {});
 //# sourceMappingURL=index.js.map
@@ -1217,85 +1217,85 @@ var external_os_namespaceObject = require("os");
 // We use any as a valid input type
 /* eslint-disable @typescript-eslint/no-explicit-any */
 function utils_toCommandValue(input) {
-    if (input === null || input === undefined) {
-        return '';
-    }
-    else if (typeof input === 'string' || input instanceof String) {
-        return input;
-    }
-    return JSON.stringify(input);
+	if (input === null || input === undefined) {
+		return '';
+	}
+	else if (typeof input === 'string' || input instanceof String) {
+		return input;
+	}
+	return JSON.stringify(input);
 }
 function toCommandProperties(annotationProperties) {
-    if (!Object.keys(annotationProperties).length) {
-        return {};
-    }
-    return {
-        title: annotationProperties.title,
-        file: annotationProperties.file,
-        line: annotationProperties.startLine,
-        endLine: annotationProperties.endLine,
-        col: annotationProperties.startColumn,
-        endColumn: annotationProperties.endColumn
-    };
+	if (!Object.keys(annotationProperties).length) {
+		return {};
+	}
+	return {
+		title: annotationProperties.title,
+		file: annotationProperties.file,
+		line: annotationProperties.startLine,
+		endLine: annotationProperties.endLine,
+		col: annotationProperties.startColumn,
+		endColumn: annotationProperties.endColumn
+	};
 }
 //# sourceMappingURL=utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/command.js
 
 
 function command_issueCommand(command, properties, message) {
-    const cmd = new Command(command, properties, message);
-    process.stdout.write(cmd.toString() + external_os_namespaceObject.EOL);
+	const cmd = new Command(command, properties, message);
+	process.stdout.write(cmd.toString() + external_os_namespaceObject.EOL);
 }
 function command_issue(name, message = '') {
-    command_issueCommand(name, {}, message);
+	command_issueCommand(name, {}, message);
 }
 const CMD_STRING = '::';
 class Command {
-    constructor(command, properties, message) {
-        if (!command) {
-            command = 'missing.command';
-        }
-        this.command = command;
-        this.properties = properties;
-        this.message = message;
-    }
-    toString() {
-        let cmdStr = CMD_STRING + this.command;
-        if (this.properties && Object.keys(this.properties).length > 0) {
-            cmdStr += ' ';
-            let first = true;
-            for (const key in this.properties) {
-                if (this.properties.hasOwnProperty(key)) {
-                    const val = this.properties[key];
-                    if (val) {
-                        if (first) {
-                            first = false;
-                        }
-                        else {
-                            cmdStr += ',';
-                        }
-                        cmdStr += `${key}=${escapeProperty(val)}`;
-                    }
-                }
-            }
-        }
-        cmdStr += `${CMD_STRING}${escapeData(this.message)}`;
-        return cmdStr;
-    }
+	constructor(command, properties, message) {
+		if (!command) {
+			command = 'missing.command';
+		}
+		this.command = command;
+		this.properties = properties;
+		this.message = message;
+	}
+	toString() {
+		let cmdStr = CMD_STRING + this.command;
+		if (this.properties && Object.keys(this.properties).length > 0) {
+			cmdStr += ' ';
+			let first = true;
+			for (const key in this.properties) {
+				if (this.properties.hasOwnProperty(key)) {
+					const val = this.properties[key];
+					if (val) {
+						if (first) {
+							first = false;
+						}
+						else {
+							cmdStr += ',';
+						}
+						cmdStr += `${key}=${escapeProperty(val)}`;
+					}
+				}
+			}
+		}
+		cmdStr += `${CMD_STRING}${escapeData(this.message)}`;
+		return cmdStr;
+	}
 }
 function escapeData(s) {
-    return utils_toCommandValue(s)
-        .replace(/%/g, '%25')
-        .replace(/\r/g, '%0D')
-        .replace(/\n/g, '%0A');
+	return utils_toCommandValue(s)
+		.replace(/%/g, '%25')
+		.replace(/\r/g, '%0D')
+		.replace(/\n/g, '%0A');
 }
 function escapeProperty(s) {
-    return utils_toCommandValue(s)
-        .replace(/%/g, '%25')
-        .replace(/\r/g, '%0D')
-        .replace(/\n/g, '%0A')
-        .replace(/:/g, '%3A')
-        .replace(/,/g, '%2C');
+	return utils_toCommandValue(s)
+		.replace(/%/g, '%25')
+		.replace(/\r/g, '%0D')
+		.replace(/\n/g, '%0A')
+		.replace(/:/g, '%3A')
+		.replace(/,/g, '%2C');
 }
 //# sourceMappingURL=command.js.map
 ;// CONCATENATED MODULE: external "crypto"
@@ -1311,30 +1311,30 @@ var external_fs_namespaceObject = require("fs");
 
 
 function file_command_issueFileCommand(command, message) {
-    const filePath = process.env[`GITHUB_${command}`];
-    if (!filePath) {
-        throw new Error(`Unable to find environment variable for file command ${command}`);
-    }
-    if (!external_fs_namespaceObject.existsSync(filePath)) {
-        throw new Error(`Missing file at path: ${filePath}`);
-    }
-    external_fs_namespaceObject.appendFileSync(filePath, `${utils_toCommandValue(message)}${external_os_namespaceObject.EOL}`, {
-        encoding: 'utf8'
-    });
+	const filePath = process.env[`GITHUB_${command}`];
+	if (!filePath) {
+		throw new Error(`Unable to find environment variable for file command ${command}`);
+	}
+	if (!external_fs_namespaceObject.existsSync(filePath)) {
+		throw new Error(`Missing file at path: ${filePath}`);
+	}
+	external_fs_namespaceObject.appendFileSync(filePath, `${utils_toCommandValue(message)}${external_os_namespaceObject.EOL}`, {
+		encoding: 'utf8'
+	});
 }
 function file_command_prepareKeyValueMessage(key, value) {
-    const delimiter = `ghadelimiter_${external_crypto_namespaceObject.randomUUID()}`;
-    const convertedValue = utils_toCommandValue(value);
-    // These should realistically never happen, but just in case someone finds a
-    // way to exploit uuid generation let's not allow keys or values that contain
-    // the delimiter.
-    if (key.includes(delimiter)) {
-        throw new Error(`Unexpected input: name should not contain the delimiter "${delimiter}"`);
-    }
-    if (convertedValue.includes(delimiter)) {
-        throw new Error(`Unexpected input: value should not contain the delimiter "${delimiter}"`);
-    }
-    return `${key}<<${delimiter}${external_os_namespaceObject.EOL}${convertedValue}${external_os_namespaceObject.EOL}${delimiter}`;
+	const delimiter = `ghadelimiter_${external_crypto_namespaceObject.randomUUID()}`;
+	const convertedValue = utils_toCommandValue(value);
+	// These should realistically never happen, but just in case someone finds a
+	// way to exploit uuid generation let's not allow keys or values that contain
+	// the delimiter.
+	if (key.includes(delimiter)) {
+		throw new Error(`Unexpected input: name should not contain the delimiter "${delimiter}"`);
+	}
+	if (convertedValue.includes(delimiter)) {
+		throw new Error(`Unexpected input: value should not contain the delimiter "${delimiter}"`);
+	}
+	return `${key}<<${delimiter}${external_os_namespaceObject.EOL}${convertedValue}${external_os_namespaceObject.EOL}${delimiter}`;
 }
 //# sourceMappingURL=file-command.js.map
 ;// CONCATENATED MODULE: external "path"
@@ -1343,163 +1343,163 @@ var external_path_namespaceObject = require("path");
 var lib = __nccwpck_require__(495);
 ;// CONCATENATED MODULE: ./node_modules/@actions/http-client/lib/auth.js
 var __awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 class BasicCredentialHandler {
-    constructor(username, password) {
-        this.username = username;
-        this.password = password;
-    }
-    prepareRequest(options) {
-        if (!options.headers) {
-            throw Error('The request has no headers');
-        }
-        options.headers['Authorization'] = `Basic ${Buffer.from(`${this.username}:${this.password}`).toString('base64')}`;
-    }
-    // This handler cannot handle 401
-    canHandleAuthentication() {
-        return false;
-    }
-    handleAuthentication() {
-        return __awaiter(this, void 0, void 0, function* () {
-            throw new Error('not implemented');
-        });
-    }
+	constructor(username, password) {
+		this.username = username;
+		this.password = password;
+	}
+	prepareRequest(options) {
+		if (!options.headers) {
+			throw Error('The request has no headers');
+		}
+		options.headers['Authorization'] = `Basic ${Buffer.from(`${this.username}:${this.password}`).toString('base64')}`;
+	}
+	// This handler cannot handle 401
+	canHandleAuthentication() {
+		return false;
+	}
+	handleAuthentication() {
+		return __awaiter(this, void 0, void 0, function* () {
+			throw new Error('not implemented');
+		});
+	}
 }
 class auth_BearerCredentialHandler {
-    constructor(token) {
-        this.token = token;
-    }
-    // currently implements pre-authorization
-    // TODO: support preAuth = false where it hooks on 401
-    prepareRequest(options) {
-        if (!options.headers) {
-            throw Error('The request has no headers');
-        }
-        options.headers['Authorization'] = `Bearer ${this.token}`;
-    }
-    // This handler cannot handle 401
-    canHandleAuthentication() {
-        return false;
-    }
-    handleAuthentication() {
-        return __awaiter(this, void 0, void 0, function* () {
-            throw new Error('not implemented');
-        });
-    }
+	constructor(token) {
+		this.token = token;
+	}
+	// currently implements pre-authorization
+	// TODO: support preAuth = false where it hooks on 401
+	prepareRequest(options) {
+		if (!options.headers) {
+			throw Error('The request has no headers');
+		}
+		options.headers['Authorization'] = `Bearer ${this.token}`;
+	}
+	// This handler cannot handle 401
+	canHandleAuthentication() {
+		return false;
+	}
+	handleAuthentication() {
+		return __awaiter(this, void 0, void 0, function* () {
+			throw new Error('not implemented');
+		});
+	}
 }
 class PersonalAccessTokenCredentialHandler {
-    constructor(token) {
-        this.token = token;
-    }
-    // currently implements pre-authorization
-    // TODO: support preAuth = false where it hooks on 401
-    prepareRequest(options) {
-        if (!options.headers) {
-            throw Error('The request has no headers');
-        }
-        options.headers['Authorization'] = `Basic ${Buffer.from(`PAT:${this.token}`).toString('base64')}`;
-    }
-    // This handler cannot handle 401
-    canHandleAuthentication() {
-        return false;
-    }
-    handleAuthentication() {
-        return __awaiter(this, void 0, void 0, function* () {
-            throw new Error('not implemented');
-        });
-    }
+	constructor(token) {
+		this.token = token;
+	}
+	// currently implements pre-authorization
+	// TODO: support preAuth = false where it hooks on 401
+	prepareRequest(options) {
+		if (!options.headers) {
+			throw Error('The request has no headers');
+		}
+		options.headers['Authorization'] = `Basic ${Buffer.from(`PAT:${this.token}`).toString('base64')}`;
+	}
+	// This handler cannot handle 401
+	canHandleAuthentication() {
+		return false;
+	}
+	handleAuthentication() {
+		return __awaiter(this, void 0, void 0, function* () {
+			throw new Error('not implemented');
+		});
+	}
 }
 //# sourceMappingURL=auth.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/oidc-utils.js
 var oidc_utils_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
 
 class oidc_utils_OidcClient {
-    static createHttpClient(allowRetry = true, maxRetry = 10) {
-        const requestOptions = {
-            allowRetries: allowRetry,
-            maxRetries: maxRetry
-        };
-        return new HttpClient('actions/oidc-client', [new BearerCredentialHandler(oidc_utils_OidcClient.getRequestToken())], requestOptions);
-    }
-    static getRequestToken() {
-        const token = process.env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'];
-        if (!token) {
-            throw new Error('Unable to get ACTIONS_ID_TOKEN_REQUEST_TOKEN env variable');
-        }
-        return token;
-    }
-    static getIDTokenUrl() {
-        const runtimeUrl = process.env['ACTIONS_ID_TOKEN_REQUEST_URL'];
-        if (!runtimeUrl) {
-            throw new Error('Unable to get ACTIONS_ID_TOKEN_REQUEST_URL env variable');
-        }
-        return runtimeUrl;
-    }
-    static getCall(id_token_url) {
-        return oidc_utils_awaiter(this, void 0, void 0, function* () {
-            var _a;
-            const httpclient = oidc_utils_OidcClient.createHttpClient();
-            const res = yield httpclient
-                .getJson(id_token_url)
-                .catch(error => {
-                throw new Error(`Failed to get ID Token. \n 
+	static createHttpClient(allowRetry = true, maxRetry = 10) {
+		const requestOptions = {
+			allowRetries: allowRetry,
+			maxRetries: maxRetry
+		};
+		return new HttpClient('actions/oidc-client', [new BearerCredentialHandler(oidc_utils_OidcClient.getRequestToken())], requestOptions);
+	}
+	static getRequestToken() {
+		const token = process.env['ACTIONS_ID_TOKEN_REQUEST_TOKEN'];
+		if (!token) {
+			throw new Error('Unable to get ACTIONS_ID_TOKEN_REQUEST_TOKEN env variable');
+		}
+		return token;
+	}
+	static getIDTokenUrl() {
+		const runtimeUrl = process.env['ACTIONS_ID_TOKEN_REQUEST_URL'];
+		if (!runtimeUrl) {
+			throw new Error('Unable to get ACTIONS_ID_TOKEN_REQUEST_URL env variable');
+		}
+		return runtimeUrl;
+	}
+	static getCall(id_token_url) {
+		return oidc_utils_awaiter(this, void 0, void 0, function* () {
+			var _a;
+			const httpclient = oidc_utils_OidcClient.createHttpClient();
+			const res = yield httpclient
+				.getJson(id_token_url)
+				.catch(error => {
+				throw new Error(`Failed to get ID Token. \n 
         Error Code : ${error.statusCode}\n 
         Error Message: ${error.message}`);
-            });
-            const id_token = (_a = res.result) === null || _a === void 0 ? void 0 : _a.value;
-            if (!id_token) {
-                throw new Error('Response json body do not have ID Token field');
-            }
-            return id_token;
-        });
-    }
-    static getIDToken(audience) {
-        return oidc_utils_awaiter(this, void 0, void 0, function* () {
-            try {
-                // New ID Token is requested from action service
-                let id_token_url = oidc_utils_OidcClient.getIDTokenUrl();
-                if (audience) {
-                    const encodedAudience = encodeURIComponent(audience);
-                    id_token_url = `${id_token_url}&audience=${encodedAudience}`;
-                }
-                debug(`ID token url is ${id_token_url}`);
-                const id_token = yield oidc_utils_OidcClient.getCall(id_token_url);
-                setSecret(id_token);
-                return id_token;
-            }
-            catch (error) {
-                throw new Error(`Error message: ${error.message}`);
-            }
-        });
-    }
+			});
+			const id_token = (_a = res.result) === null || _a === void 0 ? void 0 : _a.value;
+			if (!id_token) {
+				throw new Error('Response json body do not have ID Token field');
+			}
+			return id_token;
+		});
+	}
+	static getIDToken(audience) {
+		return oidc_utils_awaiter(this, void 0, void 0, function* () {
+			try {
+				// New ID Token is requested from action service
+				let id_token_url = oidc_utils_OidcClient.getIDTokenUrl();
+				if (audience) {
+					const encodedAudience = encodeURIComponent(audience);
+					id_token_url = `${id_token_url}&audience=${encodedAudience}`;
+				}
+				debug(`ID token url is ${id_token_url}`);
+				const id_token = yield oidc_utils_OidcClient.getCall(id_token_url);
+				setSecret(id_token);
+				return id_token;
+			}
+			catch (error) {
+				throw new Error(`Error message: ${error.message}`);
+			}
+		});
+	}
 }
 //# sourceMappingURL=oidc-utils.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/summary.js
 var summary_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
@@ -1507,134 +1507,134 @@ const { access, appendFile, writeFile } = external_fs_namespaceObject.promises;
 const SUMMARY_ENV_VAR = 'GITHUB_STEP_SUMMARY';
 const SUMMARY_DOCS_URL = 'https://docs.github.com/actions/using-workflows/workflow-commands-for-github-actions#adding-a-job-summary';
 class Summary {
-    constructor() {
-        this._buffer = '';
-    }
-    filePath() {
-        return summary_awaiter(this, void 0, void 0, function* () {
-            if (this._filePath) {
-                return this._filePath;
-            }
-            const pathFromEnv = process.env[SUMMARY_ENV_VAR];
-            if (!pathFromEnv) {
-                throw new Error(`Unable to find environment variable for $${SUMMARY_ENV_VAR}. Check if your runtime environment supports job summaries.`);
-            }
-            try {
-                yield access(pathFromEnv, external_fs_namespaceObject.constants.R_OK | external_fs_namespaceObject.constants.W_OK);
-            }
-            catch (_a) {
-                throw new Error(`Unable to access summary file: '${pathFromEnv}'. Check if the file has correct read/write permissions.`);
-            }
-            this._filePath = pathFromEnv;
-            return this._filePath;
-        });
-    }
-    wrap(tag, content, attrs = {}) {
-        const htmlAttrs = Object.entries(attrs)
-            .map(([key, value]) => ` ${key}="${value}"`)
-            .join('');
-        if (!content) {
-            return `<${tag}${htmlAttrs}>`;
-        }
-        return `<${tag}${htmlAttrs}>${content}</${tag}>`;
-    }
-    write(options) {
-        return summary_awaiter(this, void 0, void 0, function* () {
-            const overwrite = !!(options === null || options === void 0 ? void 0 : options.overwrite);
-            const filePath = yield this.filePath();
-            const writeFunc = overwrite ? writeFile : appendFile;
-            yield writeFunc(filePath, this._buffer, { encoding: 'utf8' });
-            return this.emptyBuffer();
-        });
-    }
-    clear() {
-        return summary_awaiter(this, void 0, void 0, function* () {
-            return this.emptyBuffer().write({ overwrite: true });
-        });
-    }
-    stringify() {
-        return this._buffer;
-    }
-    isEmptyBuffer() {
-        return this._buffer.length === 0;
-    }
-    emptyBuffer() {
-        this._buffer = '';
-        return this;
-    }
-    addRaw(text, addEOL = false) {
-        this._buffer += text;
-        return addEOL ? this.addEOL() : this;
-    }
-    addEOL() {
-        return this.addRaw(external_os_namespaceObject.EOL);
-    }
-    addCodeBlock(code, lang) {
-        const attrs = Object.assign({}, (lang && { lang }));
-        const element = this.wrap('pre', this.wrap('code', code), attrs);
-        return this.addRaw(element).addEOL();
-    }
-    addList(items, ordered = false) {
-        const tag = ordered ? 'ol' : 'ul';
-        const listItems = items.map(item => this.wrap('li', item)).join('');
-        const element = this.wrap(tag, listItems);
-        return this.addRaw(element).addEOL();
-    }
-    addTable(rows) {
-        const tableBody = rows
-            .map(row => {
-            const cells = row
-                .map(cell => {
-                if (typeof cell === 'string') {
-                    return this.wrap('td', cell);
-                }
-                const { header, data, colspan, rowspan } = cell;
-                const tag = header ? 'th' : 'td';
-                const attrs = Object.assign(Object.assign({}, (colspan && { colspan })), (rowspan && { rowspan }));
-                return this.wrap(tag, data, attrs);
-            })
-                .join('');
-            return this.wrap('tr', cells);
-        })
-            .join('');
-        const element = this.wrap('table', tableBody);
-        return this.addRaw(element).addEOL();
-    }
-    addDetails(label, content) {
-        const element = this.wrap('details', this.wrap('summary', label) + content);
-        return this.addRaw(element).addEOL();
-    }
-    addImage(src, alt, options) {
-        const { width, height } = options || {};
-        const attrs = Object.assign(Object.assign({}, (width && { width })), (height && { height }));
-        const element = this.wrap('img', null, Object.assign({ src, alt }, attrs));
-        return this.addRaw(element).addEOL();
-    }
-    addHeading(text, level) {
-        const tag = `h${level}`;
-        const allowedTag = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'].includes(tag)
-            ? tag
-            : 'h1';
-        const element = this.wrap(allowedTag, text);
-        return this.addRaw(element).addEOL();
-    }
-    addSeparator() {
-        const element = this.wrap('hr', null);
-        return this.addRaw(element).addEOL();
-    }
-    addBreak() {
-        const element = this.wrap('br', null);
-        return this.addRaw(element).addEOL();
-    }
-    addQuote(text, cite) {
-        const attrs = Object.assign({}, (cite && { cite }));
-        const element = this.wrap('blockquote', text, attrs);
-        return this.addRaw(element).addEOL();
-    }
-    addLink(text, href) {
-        const element = this.wrap('a', text, { href });
-        return this.addRaw(element).addEOL();
-    }
+	constructor() {
+		this._buffer = '';
+	}
+	filePath() {
+		return summary_awaiter(this, void 0, void 0, function* () {
+			if (this._filePath) {
+				return this._filePath;
+			}
+			const pathFromEnv = process.env[SUMMARY_ENV_VAR];
+			if (!pathFromEnv) {
+				throw new Error(`Unable to find environment variable for $${SUMMARY_ENV_VAR}. Check if your runtime environment supports job summaries.`);
+			}
+			try {
+				yield access(pathFromEnv, external_fs_namespaceObject.constants.R_OK | external_fs_namespaceObject.constants.W_OK);
+			}
+			catch (_a) {
+				throw new Error(`Unable to access summary file: '${pathFromEnv}'. Check if the file has correct read/write permissions.`);
+			}
+			this._filePath = pathFromEnv;
+			return this._filePath;
+		});
+	}
+	wrap(tag, content, attrs = {}) {
+		const htmlAttrs = Object.entries(attrs)
+			.map(([key, value]) => ` ${key}="${value}"`)
+			.join('');
+		if (!content) {
+			return `<${tag}${htmlAttrs}>`;
+		}
+		return `<${tag}${htmlAttrs}>${content}</${tag}>`;
+	}
+	write(options) {
+		return summary_awaiter(this, void 0, void 0, function* () {
+			const overwrite = !!(options === null || options === void 0 ? void 0 : options.overwrite);
+			const filePath = yield this.filePath();
+			const writeFunc = overwrite ? writeFile : appendFile;
+			yield writeFunc(filePath, this._buffer, { encoding: 'utf8' });
+			return this.emptyBuffer();
+		});
+	}
+	clear() {
+		return summary_awaiter(this, void 0, void 0, function* () {
+			return this.emptyBuffer().write({ overwrite: true });
+		});
+	}
+	stringify() {
+		return this._buffer;
+	}
+	isEmptyBuffer() {
+		return this._buffer.length === 0;
+	}
+	emptyBuffer() {
+		this._buffer = '';
+		return this;
+	}
+	addRaw(text, addEOL = false) {
+		this._buffer += text;
+		return addEOL ? this.addEOL() : this;
+	}
+	addEOL() {
+		return this.addRaw(external_os_namespaceObject.EOL);
+	}
+	addCodeBlock(code, lang) {
+		const attrs = Object.assign({}, (lang && { lang }));
+		const element = this.wrap('pre', this.wrap('code', code), attrs);
+		return this.addRaw(element).addEOL();
+	}
+	addList(items, ordered = false) {
+		const tag = ordered ? 'ol' : 'ul';
+		const listItems = items.map(item => this.wrap('li', item)).join('');
+		const element = this.wrap(tag, listItems);
+		return this.addRaw(element).addEOL();
+	}
+	addTable(rows) {
+		const tableBody = rows
+			.map(row => {
+			const cells = row
+				.map(cell => {
+				if (typeof cell === 'string') {
+					return this.wrap('td', cell);
+				}
+				const { header, data, colspan, rowspan } = cell;
+				const tag = header ? 'th' : 'td';
+				const attrs = Object.assign(Object.assign({}, (colspan && { colspan })), (rowspan && { rowspan }));
+				return this.wrap(tag, data, attrs);
+			})
+				.join('');
+			return this.wrap('tr', cells);
+		})
+			.join('');
+		const element = this.wrap('table', tableBody);
+		return this.addRaw(element).addEOL();
+	}
+	addDetails(label, content) {
+		const element = this.wrap('details', this.wrap('summary', label) + content);
+		return this.addRaw(element).addEOL();
+	}
+	addImage(src, alt, options) {
+		const { width, height } = options || {};
+		const attrs = Object.assign(Object.assign({}, (width && { width })), (height && { height }));
+		const element = this.wrap('img', null, Object.assign({ src, alt }, attrs));
+		return this.addRaw(element).addEOL();
+	}
+	addHeading(text, level) {
+		const tag = `h${level}`;
+		const allowedTag = ['h1', 'h2', 'h3', 'h4', 'h5', 'h6'].includes(tag)
+			? tag
+			: 'h1';
+		const element = this.wrap(allowedTag, text);
+		return this.addRaw(element).addEOL();
+	}
+	addSeparator() {
+		const element = this.wrap('hr', null);
+		return this.addRaw(element).addEOL();
+	}
+	addBreak() {
+		const element = this.wrap('br', null);
+		return this.addRaw(element).addEOL();
+	}
+	addQuote(text, cite) {
+		const attrs = Object.assign({}, (cite && { cite }));
+		const element = this.wrap('blockquote', text, attrs);
+		return this.addRaw(element).addEOL();
+	}
+	addLink(text, href) {
+		const element = this.wrap('a', text, { href });
+		return this.addRaw(element).addEOL();
+	}
 }
 const _summary = new Summary();
 const markdownSummary = (/* unused pure expression or super */ null && (_summary));
@@ -1643,13 +1643,13 @@ const summary = _summary;
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/path-utils.js
 
 function toPosixPath(pth) {
-    return pth.replace(/[\\]/g, '/');
+	return pth.replace(/[\\]/g, '/');
 }
 function toWin32Path(pth) {
-    return pth.replace(/[/]/g, '\\');
+	return pth.replace(/[/]/g, '\\');
 }
 function toPlatformPath(pth) {
-    return pth.replace(/[/\\]/g, path.sep);
+	return pth.replace(/[/\\]/g, path.sep);
 }
 //# sourceMappingURL=path-utils.js.map
 ;// CONCATENATED MODULE: external "string_decoder"
@@ -1662,13 +1662,13 @@ var external_child_process_namespaceObject = require("child_process");
 var external_assert_ = __nccwpck_require__(613);
 ;// CONCATENATED MODULE: ./node_modules/@actions/io/lib/io-util.js
 var io_util_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
@@ -1676,392 +1676,392 @@ const { chmod, copyFile, lstat, mkdir: io_util_mkdir, open: io_util_open, readdi
 // export const {open} = 'fs'
 const IS_WINDOWS = process.platform === 'win32';
 function readlink(fsPath) {
-    return io_util_awaiter(this, void 0, void 0, function* () {
-        const result = yield fs.promises.readlink(fsPath);
-        // On Windows, restore Node 20 behavior: add trailing backslash to all results
-        // since junctions on Windows are always directory links
-        if (IS_WINDOWS && !result.endsWith('\\')) {
-            return `${result}\\`;
-        }
-        return result;
-    });
+	return io_util_awaiter(this, void 0, void 0, function* () {
+		const result = yield fs.promises.readlink(fsPath);
+		// On Windows, restore Node 20 behavior: add trailing backslash to all results
+		// since junctions on Windows are always directory links
+		if (IS_WINDOWS && !result.endsWith('\\')) {
+			return `${result}\\`;
+		}
+		return result;
+	});
 }
 // See https://github.com/nodejs/node/blob/d0153aee367422d0858105abec186da4dff0a0c5/deps/uv/include/uv/win.h#L691
 const UV_FS_O_EXLOCK = 0x10000000;
 const READONLY = external_fs_namespaceObject.constants.O_RDONLY;
 function exists(fsPath) {
-    return io_util_awaiter(this, void 0, void 0, function* () {
-        try {
-            yield io_util_stat(fsPath);
-        }
-        catch (err) {
-            if (err.code === 'ENOENT') {
-                return false;
-            }
-            throw err;
-        }
-        return true;
-    });
+	return io_util_awaiter(this, void 0, void 0, function* () {
+		try {
+			yield io_util_stat(fsPath);
+		}
+		catch (err) {
+			if (err.code === 'ENOENT') {
+				return false;
+			}
+			throw err;
+		}
+		return true;
+	});
 }
 function isDirectory(fsPath_1) {
-    return io_util_awaiter(this, arguments, void 0, function* (fsPath, useStat = false) {
-        const stats = useStat ? yield io_util_stat(fsPath) : yield lstat(fsPath);
-        return stats.isDirectory();
-    });
+	return io_util_awaiter(this, arguments, void 0, function* (fsPath, useStat = false) {
+		const stats = useStat ? yield io_util_stat(fsPath) : yield lstat(fsPath);
+		return stats.isDirectory();
+	});
 }
 function isRooted(p) {
-    p = normalizeSeparators(p);
-    if (!p) {
-        throw new Error('isRooted() parameter "p" cannot be empty');
-    }
-    if (IS_WINDOWS) {
-        return (p.startsWith('\\') || /^[A-Z]:/i.test(p) // e.g. \ or \hello or \\hello
-        ); // e.g. C: or C:\hello
-    }
-    return p.startsWith('/');
+	p = normalizeSeparators(p);
+	if (!p) {
+		throw new Error('isRooted() parameter "p" cannot be empty');
+	}
+	if (IS_WINDOWS) {
+		return (p.startsWith('\\') || /^[A-Z]:/i.test(p) // e.g. \ or \hello or \\hello
+		); // e.g. C: or C:\hello
+	}
+	return p.startsWith('/');
 }
 function tryGetExecutablePath(filePath, extensions) {
-    return io_util_awaiter(this, void 0, void 0, function* () {
-        let stats = undefined;
-        try {
-            // test file exists
-            stats = yield io_util_stat(filePath);
-        }
-        catch (err) {
-            if (err.code !== 'ENOENT') {
-                // eslint-disable-next-line no-console
-                console.log(`Unexpected error attempting to determine if executable file exists '${filePath}': ${err}`);
-            }
-        }
-        if (stats && stats.isFile()) {
-            if (IS_WINDOWS) {
-                // on Windows, test for valid extension
-                const upperExt = external_path_namespaceObject.extname(filePath).toUpperCase();
-                if (extensions.some(validExt => validExt.toUpperCase() === upperExt)) {
-                    return filePath;
-                }
-            }
-            else {
-                if (isUnixExecutable(stats)) {
-                    return filePath;
-                }
-            }
-        }
-        // try each extension
-        const originalFilePath = filePath;
-        for (const extension of extensions) {
-            filePath = originalFilePath + extension;
-            stats = undefined;
-            try {
-                stats = yield io_util_stat(filePath);
-            }
-            catch (err) {
-                if (err.code !== 'ENOENT') {
-                    // eslint-disable-next-line no-console
-                    console.log(`Unexpected error attempting to determine if executable file exists '${filePath}': ${err}`);
-                }
-            }
-            if (stats && stats.isFile()) {
-                if (IS_WINDOWS) {
-                    // preserve the case of the actual file (since an extension was appended)
-                    try {
-                        const directory = external_path_namespaceObject.dirname(filePath);
-                        const upperName = external_path_namespaceObject.basename(filePath).toUpperCase();
-                        for (const actualName of yield io_util_readdir(directory)) {
-                            if (upperName === actualName.toUpperCase()) {
-                                filePath = external_path_namespaceObject.join(directory, actualName);
-                                break;
-                            }
-                        }
-                    }
-                    catch (err) {
-                        // eslint-disable-next-line no-console
-                        console.log(`Unexpected error attempting to determine the actual case of the file '${filePath}': ${err}`);
-                    }
-                    return filePath;
-                }
-                else {
-                    if (isUnixExecutable(stats)) {
-                        return filePath;
-                    }
-                }
-            }
-        }
-        return '';
-    });
+	return io_util_awaiter(this, void 0, void 0, function* () {
+		let stats = undefined;
+		try {
+			// test file exists
+			stats = yield io_util_stat(filePath);
+		}
+		catch (err) {
+			if (err.code !== 'ENOENT') {
+				// eslint-disable-next-line no-console
+				console.log(`Unexpected error attempting to determine if executable file exists '${filePath}': ${err}`);
+			}
+		}
+		if (stats && stats.isFile()) {
+			if (IS_WINDOWS) {
+				// on Windows, test for valid extension
+				const upperExt = external_path_namespaceObject.extname(filePath).toUpperCase();
+				if (extensions.some(validExt => validExt.toUpperCase() === upperExt)) {
+					return filePath;
+				}
+			}
+			else {
+				if (isUnixExecutable(stats)) {
+					return filePath;
+				}
+			}
+		}
+		// try each extension
+		const originalFilePath = filePath;
+		for (const extension of extensions) {
+			filePath = originalFilePath + extension;
+			stats = undefined;
+			try {
+				stats = yield io_util_stat(filePath);
+			}
+			catch (err) {
+				if (err.code !== 'ENOENT') {
+					// eslint-disable-next-line no-console
+					console.log(`Unexpected error attempting to determine if executable file exists '${filePath}': ${err}`);
+				}
+			}
+			if (stats && stats.isFile()) {
+				if (IS_WINDOWS) {
+					// preserve the case of the actual file (since an extension was appended)
+					try {
+						const directory = external_path_namespaceObject.dirname(filePath);
+						const upperName = external_path_namespaceObject.basename(filePath).toUpperCase();
+						for (const actualName of yield io_util_readdir(directory)) {
+							if (upperName === actualName.toUpperCase()) {
+								filePath = external_path_namespaceObject.join(directory, actualName);
+								break;
+							}
+						}
+					}
+					catch (err) {
+						// eslint-disable-next-line no-console
+						console.log(`Unexpected error attempting to determine the actual case of the file '${filePath}': ${err}`);
+					}
+					return filePath;
+				}
+				else {
+					if (isUnixExecutable(stats)) {
+						return filePath;
+					}
+				}
+			}
+		}
+		return '';
+	});
 }
 function normalizeSeparators(p) {
-    p = p || '';
-    if (IS_WINDOWS) {
-        // convert slashes on Windows
-        p = p.replace(/\//g, '\\');
-        // remove redundant slashes
-        return p.replace(/\\\\+/g, '\\');
-    }
-    // remove redundant slashes
-    return p.replace(/\/\/+/g, '/');
+	p = p || '';
+	if (IS_WINDOWS) {
+		// convert slashes on Windows
+		p = p.replace(/\//g, '\\');
+		// remove redundant slashes
+		return p.replace(/\\\\+/g, '\\');
+	}
+	// remove redundant slashes
+	return p.replace(/\/\/+/g, '/');
 }
 // on Mac/Linux, test the execute bit
 //     R   W  X  R  W X R W X
 //   256 128 64 32 16 8 4 2 1
 function isUnixExecutable(stats) {
-    return ((stats.mode & 1) > 0 ||
-        ((stats.mode & 8) > 0 &&
-            process.getgid !== undefined &&
-            stats.gid === process.getgid()) ||
-        ((stats.mode & 64) > 0 &&
-            process.getuid !== undefined &&
-            stats.uid === process.getuid()));
+	return ((stats.mode & 1) > 0 ||
+		((stats.mode & 8) > 0 &&
+			process.getgid !== undefined &&
+			stats.gid === process.getgid()) ||
+		((stats.mode & 64) > 0 &&
+			process.getuid !== undefined &&
+			stats.uid === process.getuid()));
 }
 // Get the path of cmd.exe in windows
 function getCmdPath() {
-    var _a;
-    return (_a = process.env['COMSPEC']) !== null && _a !== void 0 ? _a : `cmd.exe`;
+	var _a;
+	return (_a = process.env['COMSPEC']) !== null && _a !== void 0 ? _a : `cmd.exe`;
 }
 //# sourceMappingURL=io-util.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/io/lib/io.js
 var io_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
 
 function cp(source_1, dest_1) {
-    return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
-        const { force, recursive, copySourceDirectory } = readCopyOptions(options);
-        const destStat = (yield ioUtil.exists(dest)) ? yield ioUtil.stat(dest) : null;
-        // Dest is an existing file, but not forcing
-        if (destStat && destStat.isFile() && !force) {
-            return;
-        }
-        // If dest is an existing directory, should copy inside.
-        const newDest = destStat && destStat.isDirectory() && copySourceDirectory
-            ? path.join(dest, path.basename(source))
-            : dest;
-        if (!(yield ioUtil.exists(source))) {
-            throw new Error(`no such file or directory: ${source}`);
-        }
-        const sourceStat = yield ioUtil.stat(source);
-        if (sourceStat.isDirectory()) {
-            if (!recursive) {
-                throw new Error(`Failed to copy. ${source} is a directory, but tried to copy without recursive flag.`);
-            }
-            else {
-                yield cpDirRecursive(source, newDest, 0, force);
-            }
-        }
-        else {
-            if (path.relative(source, newDest) === '') {
-                // a file cannot be copied to itself
-                throw new Error(`'${newDest}' and '${source}' are the same file`);
-            }
-            yield io_copyFile(source, newDest, force);
-        }
-    });
+	return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
+		const { force, recursive, copySourceDirectory } = readCopyOptions(options);
+		const destStat = (yield ioUtil.exists(dest)) ? yield ioUtil.stat(dest) : null;
+		// Dest is an existing file, but not forcing
+		if (destStat && destStat.isFile() && !force) {
+			return;
+		}
+		// If dest is an existing directory, should copy inside.
+		const newDest = destStat && destStat.isDirectory() && copySourceDirectory
+			? path.join(dest, path.basename(source))
+			: dest;
+		if (!(yield ioUtil.exists(source))) {
+			throw new Error(`no such file or directory: ${source}`);
+		}
+		const sourceStat = yield ioUtil.stat(source);
+		if (sourceStat.isDirectory()) {
+			if (!recursive) {
+				throw new Error(`Failed to copy. ${source} is a directory, but tried to copy without recursive flag.`);
+			}
+			else {
+				yield cpDirRecursive(source, newDest, 0, force);
+			}
+		}
+		else {
+			if (path.relative(source, newDest) === '') {
+				// a file cannot be copied to itself
+				throw new Error(`'${newDest}' and '${source}' are the same file`);
+			}
+			yield io_copyFile(source, newDest, force);
+		}
+	});
 }
 function mv(source_1, dest_1) {
-    return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
-        if (yield ioUtil.exists(dest)) {
-            let destExists = true;
-            if (yield ioUtil.isDirectory(dest)) {
-                // If dest is directory copy src into dest
-                dest = path.join(dest, path.basename(source));
-                destExists = yield ioUtil.exists(dest);
-            }
-            if (destExists) {
-                if (options.force == null || options.force) {
-                    yield rmRF(dest);
-                }
-                else {
-                    throw new Error('Destination already exists');
-                }
-            }
-        }
-        yield mkdirP(path.dirname(dest));
-        yield ioUtil.rename(source, dest);
-    });
+	return io_awaiter(this, arguments, void 0, function* (source, dest, options = {}) {
+		if (yield ioUtil.exists(dest)) {
+			let destExists = true;
+			if (yield ioUtil.isDirectory(dest)) {
+				// If dest is directory copy src into dest
+				dest = path.join(dest, path.basename(source));
+				destExists = yield ioUtil.exists(dest);
+			}
+			if (destExists) {
+				if (options.force == null || options.force) {
+					yield rmRF(dest);
+				}
+				else {
+					throw new Error('Destination already exists');
+				}
+			}
+		}
+		yield mkdirP(path.dirname(dest));
+		yield ioUtil.rename(source, dest);
+	});
 }
 function rmRF(inputPath) {
-    return io_awaiter(this, void 0, void 0, function* () {
-        if (ioUtil.IS_WINDOWS) {
-            // Check for invalid characters
-            // https://docs.microsoft.com/en-us/windows/win32/fileio/naming-a-file
-            if (/[*"<>|]/.test(inputPath)) {
-                throw new Error('File path must not contain `*`, `"`, `<`, `>` or `|` on Windows');
-            }
-        }
-        try {
-            // note if path does not exist, error is silent
-            yield ioUtil.rm(inputPath, {
-                force: true,
-                maxRetries: 3,
-                recursive: true,
-                retryDelay: 300
-            });
-        }
-        catch (err) {
-            throw new Error(`File was unable to be removed ${err}`);
-        }
-    });
+	return io_awaiter(this, void 0, void 0, function* () {
+		if (ioUtil.IS_WINDOWS) {
+			// Check for invalid characters
+			// https://docs.microsoft.com/en-us/windows/win32/fileio/naming-a-file
+			if (/[*"<>|]/.test(inputPath)) {
+				throw new Error('File path must not contain `*`, `"`, `<`, `>` or `|` on Windows');
+			}
+		}
+		try {
+			// note if path does not exist, error is silent
+			yield ioUtil.rm(inputPath, {
+				force: true,
+				maxRetries: 3,
+				recursive: true,
+				retryDelay: 300
+			});
+		}
+		catch (err) {
+			throw new Error(`File was unable to be removed ${err}`);
+		}
+	});
 }
 function mkdirP(fsPath) {
-    return io_awaiter(this, void 0, void 0, function* () {
-        ok(fsPath, 'a path argument must be provided');
-        yield ioUtil.mkdir(fsPath, { recursive: true });
-    });
+	return io_awaiter(this, void 0, void 0, function* () {
+		ok(fsPath, 'a path argument must be provided');
+		yield ioUtil.mkdir(fsPath, { recursive: true });
+	});
 }
 function which(tool, check) {
-    return io_awaiter(this, void 0, void 0, function* () {
-        if (!tool) {
-            throw new Error("parameter 'tool' is required");
-        }
-        // recursive when check=true
-        if (check) {
-            const result = yield which(tool, false);
-            if (!result) {
-                if (IS_WINDOWS) {
-                    throw new Error(`Unable to locate executable file: ${tool}. Please verify either the file path exists or the file can be found within a directory specified by the PATH environment variable. Also verify the file has a valid extension for an executable file.`);
-                }
-                else {
-                    throw new Error(`Unable to locate executable file: ${tool}. Please verify either the file path exists or the file can be found within a directory specified by the PATH environment variable. Also check the file mode to verify the file is executable.`);
-                }
-            }
-            return result;
-        }
-        const matches = yield findInPath(tool);
-        if (matches && matches.length > 0) {
-            return matches[0];
-        }
-        return '';
-    });
+	return io_awaiter(this, void 0, void 0, function* () {
+		if (!tool) {
+			throw new Error("parameter 'tool' is required");
+		}
+		// recursive when check=true
+		if (check) {
+			const result = yield which(tool, false);
+			if (!result) {
+				if (IS_WINDOWS) {
+					throw new Error(`Unable to locate executable file: ${tool}. Please verify either the file path exists or the file can be found within a directory specified by the PATH environment variable. Also verify the file has a valid extension for an executable file.`);
+				}
+				else {
+					throw new Error(`Unable to locate executable file: ${tool}. Please verify either the file path exists or the file can be found within a directory specified by the PATH environment variable. Also check the file mode to verify the file is executable.`);
+				}
+			}
+			return result;
+		}
+		const matches = yield findInPath(tool);
+		if (matches && matches.length > 0) {
+			return matches[0];
+		}
+		return '';
+	});
 }
 function findInPath(tool) {
-    return io_awaiter(this, void 0, void 0, function* () {
-        if (!tool) {
-            throw new Error("parameter 'tool' is required");
-        }
-        // build the list of extensions to try
-        const extensions = [];
-        if (IS_WINDOWS && process.env['PATHEXT']) {
-            for (const extension of process.env['PATHEXT'].split(external_path_namespaceObject.delimiter)) {
-                if (extension) {
-                    extensions.push(extension);
-                }
-            }
-        }
-        // if it's rooted, return it if exists. otherwise return empty.
-        if (isRooted(tool)) {
-            const filePath = yield tryGetExecutablePath(tool, extensions);
-            if (filePath) {
-                return [filePath];
-            }
-            return [];
-        }
-        // if any path separators, return empty
-        if (tool.includes(external_path_namespaceObject.sep)) {
-            return [];
-        }
-        // build the list of directories
-        //
-        // Note, technically "where" checks the current directory on Windows. From a toolkit perspective,
-        // it feels like we should not do this. Checking the current directory seems like more of a use
-        // case of a shell, and the which() function exposed by the toolkit should strive for consistency
-        // across platforms.
-        const directories = [];
-        if (process.env.PATH) {
-            for (const p of process.env.PATH.split(external_path_namespaceObject.delimiter)) {
-                if (p) {
-                    directories.push(p);
-                }
-            }
-        }
-        // find all matches
-        const matches = [];
-        for (const directory of directories) {
-            const filePath = yield tryGetExecutablePath(external_path_namespaceObject.join(directory, tool), extensions);
-            if (filePath) {
-                matches.push(filePath);
-            }
-        }
-        return matches;
-    });
+	return io_awaiter(this, void 0, void 0, function* () {
+		if (!tool) {
+			throw new Error("parameter 'tool' is required");
+		}
+		// build the list of extensions to try
+		const extensions = [];
+		if (IS_WINDOWS && process.env['PATHEXT']) {
+			for (const extension of process.env['PATHEXT'].split(external_path_namespaceObject.delimiter)) {
+				if (extension) {
+					extensions.push(extension);
+				}
+			}
+		}
+		// if it's rooted, return it if exists. otherwise return empty.
+		if (isRooted(tool)) {
+			const filePath = yield tryGetExecutablePath(tool, extensions);
+			if (filePath) {
+				return [filePath];
+			}
+			return [];
+		}
+		// if any path separators, return empty
+		if (tool.includes(external_path_namespaceObject.sep)) {
+			return [];
+		}
+		// build the list of directories
+		//
+		// Note, technically "where" checks the current directory on Windows. From a toolkit perspective,
+		// it feels like we should not do this. Checking the current directory seems like more of a use
+		// case of a shell, and the which() function exposed by the toolkit should strive for consistency
+		// across platforms.
+		const directories = [];
+		if (process.env.PATH) {
+			for (const p of process.env.PATH.split(external_path_namespaceObject.delimiter)) {
+				if (p) {
+					directories.push(p);
+				}
+			}
+		}
+		// find all matches
+		const matches = [];
+		for (const directory of directories) {
+			const filePath = yield tryGetExecutablePath(external_path_namespaceObject.join(directory, tool), extensions);
+			if (filePath) {
+				matches.push(filePath);
+			}
+		}
+		return matches;
+	});
 }
 function readCopyOptions(options) {
-    const force = options.force == null ? true : options.force;
-    const recursive = Boolean(options.recursive);
-    const copySourceDirectory = options.copySourceDirectory == null
-        ? true
-        : Boolean(options.copySourceDirectory);
-    return { force, recursive, copySourceDirectory };
+	const force = options.force == null ? true : options.force;
+	const recursive = Boolean(options.recursive);
+	const copySourceDirectory = options.copySourceDirectory == null
+		? true
+		: Boolean(options.copySourceDirectory);
+	return { force, recursive, copySourceDirectory };
 }
 function cpDirRecursive(sourceDir, destDir, currentDepth, force) {
-    return io_awaiter(this, void 0, void 0, function* () {
-        // Ensure there is not a run away recursive copy
-        if (currentDepth >= 255)
-            return;
-        currentDepth++;
-        yield mkdirP(destDir);
-        const files = yield ioUtil.readdir(sourceDir);
-        for (const fileName of files) {
-            const srcFile = `${sourceDir}/${fileName}`;
-            const destFile = `${destDir}/${fileName}`;
-            const srcFileStat = yield ioUtil.lstat(srcFile);
-            if (srcFileStat.isDirectory()) {
-                // Recurse
-                yield cpDirRecursive(srcFile, destFile, currentDepth, force);
-            }
-            else {
-                yield io_copyFile(srcFile, destFile, force);
-            }
-        }
-        // Change the mode for the newly created directory
-        yield ioUtil.chmod(destDir, (yield ioUtil.stat(sourceDir)).mode);
-    });
+	return io_awaiter(this, void 0, void 0, function* () {
+		// Ensure there is not a run away recursive copy
+		if (currentDepth >= 255)
+			return;
+		currentDepth++;
+		yield mkdirP(destDir);
+		const files = yield ioUtil.readdir(sourceDir);
+		for (const fileName of files) {
+			const srcFile = `${sourceDir}/${fileName}`;
+			const destFile = `${destDir}/${fileName}`;
+			const srcFileStat = yield ioUtil.lstat(srcFile);
+			if (srcFileStat.isDirectory()) {
+				// Recurse
+				yield cpDirRecursive(srcFile, destFile, currentDepth, force);
+			}
+			else {
+				yield io_copyFile(srcFile, destFile, force);
+			}
+		}
+		// Change the mode for the newly created directory
+		yield ioUtil.chmod(destDir, (yield ioUtil.stat(sourceDir)).mode);
+	});
 }
 // Buffered file copy
 function io_copyFile(srcFile, destFile, force) {
-    return io_awaiter(this, void 0, void 0, function* () {
-        if ((yield ioUtil.lstat(srcFile)).isSymbolicLink()) {
-            // unlink/re-link it
-            try {
-                yield ioUtil.lstat(destFile);
-                yield ioUtil.unlink(destFile);
-            }
-            catch (e) {
-                // Try to override file permission
-                if (e.code === 'EPERM') {
-                    yield ioUtil.chmod(destFile, '0666');
-                    yield ioUtil.unlink(destFile);
-                }
-                // other errors = it doesn't exist, no work to do
-            }
-            // Copy over symlink
-            const symlinkFull = yield ioUtil.readlink(srcFile);
-            yield ioUtil.symlink(symlinkFull, destFile, ioUtil.IS_WINDOWS ? 'junction' : null);
-        }
-        else if (!(yield ioUtil.exists(destFile)) || force) {
-            yield ioUtil.copyFile(srcFile, destFile);
-        }
-    });
+	return io_awaiter(this, void 0, void 0, function* () {
+		if ((yield ioUtil.lstat(srcFile)).isSymbolicLink()) {
+			// unlink/re-link it
+			try {
+				yield ioUtil.lstat(destFile);
+				yield ioUtil.unlink(destFile);
+			}
+			catch (e) {
+				// Try to override file permission
+				if (e.code === 'EPERM') {
+					yield ioUtil.chmod(destFile, '0666');
+					yield ioUtil.unlink(destFile);
+				}
+				// other errors = it doesn't exist, no work to do
+			}
+			// Copy over symlink
+			const symlinkFull = yield ioUtil.readlink(srcFile);
+			yield ioUtil.symlink(symlinkFull, destFile, ioUtil.IS_WINDOWS ? 'junction' : null);
+		}
+		else if (!(yield ioUtil.exists(destFile)) || force) {
+			yield ioUtil.copyFile(srcFile, destFile);
+		}
+	});
 }
 //# sourceMappingURL=io.js.map
 ;// CONCATENATED MODULE: external "timers"
 var external_timers_namespaceObject = require("timers");
 ;// CONCATENATED MODULE: ./node_modules/@actions/exec/lib/toolrunner.js
 var toolrunner_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
@@ -2076,661 +2076,661 @@ const toolrunner_IS_WINDOWS = process.platform === 'win32';
  * Class for running command line tools. Handles quoting and arg parsing in a platform agnostic way.
  */
 class ToolRunner extends external_events_.EventEmitter {
-    constructor(toolPath, args, options) {
-        super();
-        if (!toolPath) {
-            throw new Error("Parameter 'toolPath' cannot be null or empty.");
-        }
-        this.toolPath = toolPath;
-        this.args = args || [];
-        this.options = options || {};
-    }
-    _debug(message) {
-        if (this.options.listeners && this.options.listeners.debug) {
-            this.options.listeners.debug(message);
-        }
-    }
-    _getCommandString(options, noPrefix) {
-        const toolPath = this._getSpawnFileName();
-        const args = this._getSpawnArgs(options);
-        let cmd = noPrefix ? '' : '[command]'; // omit prefix when piped to a second tool
-        if (toolrunner_IS_WINDOWS) {
-            // Windows + cmd file
-            if (this._isCmdFile()) {
-                cmd += toolPath;
-                for (const a of args) {
-                    cmd += ` ${a}`;
-                }
-            }
-            // Windows + verbatim
-            else if (options.windowsVerbatimArguments) {
-                cmd += `"${toolPath}"`;
-                for (const a of args) {
-                    cmd += ` ${a}`;
-                }
-            }
-            // Windows (regular)
-            else {
-                cmd += this._windowsQuoteCmdArg(toolPath);
-                for (const a of args) {
-                    cmd += ` ${this._windowsQuoteCmdArg(a)}`;
-                }
-            }
-        }
-        else {
-            // OSX/Linux - this can likely be improved with some form of quoting.
-            // creating processes on Unix is fundamentally different than Windows.
-            // on Unix, execvp() takes an arg array.
-            cmd += toolPath;
-            for (const a of args) {
-                cmd += ` ${a}`;
-            }
-        }
-        return cmd;
-    }
-    _processLineBuffer(data, strBuffer, onLine) {
-        try {
-            let s = strBuffer + data.toString();
-            let n = s.indexOf(external_os_namespaceObject.EOL);
-            while (n > -1) {
-                const line = s.substring(0, n);
-                onLine(line);
-                // the rest of the string ...
-                s = s.substring(n + external_os_namespaceObject.EOL.length);
-                n = s.indexOf(external_os_namespaceObject.EOL);
-            }
-            return s;
-        }
-        catch (err) {
-            // streaming lines to console is best effort.  Don't fail a build.
-            this._debug(`error processing line. Failed with error ${err}`);
-            return '';
-        }
-    }
-    _getSpawnFileName() {
-        if (toolrunner_IS_WINDOWS) {
-            if (this._isCmdFile()) {
-                return process.env['COMSPEC'] || 'cmd.exe';
-            }
-        }
-        return this.toolPath;
-    }
-    _getSpawnArgs(options) {
-        if (toolrunner_IS_WINDOWS) {
-            if (this._isCmdFile()) {
-                let argline = `/D /S /C "${this._windowsQuoteCmdArg(this.toolPath)}`;
-                for (const a of this.args) {
-                    argline += ' ';
-                    argline += options.windowsVerbatimArguments
-                        ? a
-                        : this._windowsQuoteCmdArg(a);
-                }
-                argline += '"';
-                return [argline];
-            }
-        }
-        return this.args;
-    }
-    _endsWith(str, end) {
-        return str.endsWith(end);
-    }
-    _isCmdFile() {
-        const upperToolPath = this.toolPath.toUpperCase();
-        return (this._endsWith(upperToolPath, '.CMD') ||
-            this._endsWith(upperToolPath, '.BAT'));
-    }
-    _windowsQuoteCmdArg(arg) {
-        // for .exe, apply the normal quoting rules that libuv applies
-        if (!this._isCmdFile()) {
-            return this._uvQuoteCmdArg(arg);
-        }
-        // otherwise apply quoting rules specific to the cmd.exe command line parser.
-        // the libuv rules are generic and are not designed specifically for cmd.exe
-        // command line parser.
-        //
-        // for a detailed description of the cmd.exe command line parser, refer to
-        // http://stackoverflow.com/questions/4094699/how-does-the-windows-command-interpreter-cmd-exe-parse-scripts/7970912#7970912
-        // need quotes for empty arg
-        if (!arg) {
-            return '""';
-        }
-        // determine whether the arg needs to be quoted
-        const cmdSpecialChars = [
-            ' ',
-            '\t',
-            '&',
-            '(',
-            ')',
-            '[',
-            ']',
-            '{',
-            '}',
-            '^',
-            '=',
-            ';',
-            '!',
-            "'",
-            '+',
-            ',',
-            '`',
-            '~',
-            '|',
-            '<',
-            '>',
-            '"'
-        ];
-        let needsQuotes = false;
-        for (const char of arg) {
-            if (cmdSpecialChars.some(x => x === char)) {
-                needsQuotes = true;
-                break;
-            }
-        }
-        // short-circuit if quotes not needed
-        if (!needsQuotes) {
-            return arg;
-        }
-        // the following quoting rules are very similar to the rules that by libuv applies.
-        //
-        // 1) wrap the string in quotes
-        //
-        // 2) double-up quotes - i.e. " => ""
-        //
-        //    this is different from the libuv quoting rules. libuv replaces " with \", which unfortunately
-        //    doesn't work well with a cmd.exe command line.
-        //
-        //    note, replacing " with "" also works well if the arg is passed to a downstream .NET console app.
-        //    for example, the command line:
-        //          foo.exe "myarg:""my val"""
-        //    is parsed by a .NET console app into an arg array:
-        //          [ "myarg:\"my val\"" ]
-        //    which is the same end result when applying libuv quoting rules. although the actual
-        //    command line from libuv quoting rules would look like:
-        //          foo.exe "myarg:\"my val\""
-        //
-        // 3) double-up slashes that precede a quote,
-        //    e.g.  hello \world    => "hello \world"
-        //          hello\"world    => "hello\\""world"
-        //          hello\\"world   => "hello\\\\""world"
-        //          hello world\    => "hello world\\"
-        //
-        //    technically this is not required for a cmd.exe command line, or the batch argument parser.
-        //    the reasons for including this as a .cmd quoting rule are:
-        //
-        //    a) this is optimized for the scenario where the argument is passed from the .cmd file to an
-        //       external program. many programs (e.g. .NET console apps) rely on the slash-doubling rule.
-        //
-        //    b) it's what we've been doing previously (by deferring to node default behavior) and we
-        //       haven't heard any complaints about that aspect.
-        //
-        // note, a weakness of the quoting rules chosen here, is that % is not escaped. in fact, % cannot be
-        // escaped when used on the command line directly - even though within a .cmd file % can be escaped
-        // by using %%.
-        //
-        // the saving grace is, on the command line, %var% is left as-is if var is not defined. this contrasts
-        // the line parsing rules within a .cmd file, where if var is not defined it is replaced with nothing.
-        //
-        // one option that was explored was replacing % with ^% - i.e. %var% => ^%var^%. this hack would
-        // often work, since it is unlikely that var^ would exist, and the ^ character is removed when the
-        // variable is used. the problem, however, is that ^ is not removed when %* is used to pass the args
-        // to an external program.
-        //
-        // an unexplored potential solution for the % escaping problem, is to create a wrapper .cmd file.
-        // % can be escaped within a .cmd file.
-        let reverse = '"';
-        let quoteHit = true;
-        for (let i = arg.length; i > 0; i--) {
-            // walk the string in reverse
-            reverse += arg[i - 1];
-            if (quoteHit && arg[i - 1] === '\\') {
-                reverse += '\\'; // double the slash
-            }
-            else if (arg[i - 1] === '"') {
-                quoteHit = true;
-                reverse += '"'; // double the quote
-            }
-            else {
-                quoteHit = false;
-            }
-        }
-        reverse += '"';
-        return reverse.split('').reverse().join('');
-    }
-    _uvQuoteCmdArg(arg) {
-        // Tool runner wraps child_process.spawn() and needs to apply the same quoting as
-        // Node in certain cases where the undocumented spawn option windowsVerbatimArguments
-        // is used.
-        //
-        // Since this function is a port of quote_cmd_arg from Node 4.x (technically, lib UV,
-        // see https://github.com/nodejs/node/blob/v4.x/deps/uv/src/win/process.c for details),
-        // pasting copyright notice from Node within this function:
-        //
-        //      Copyright Joyent, Inc. and other Node contributors. All rights reserved.
-        //
-        //      Permission is hereby granted, free of charge, to any person obtaining a copy
-        //      of this software and associated documentation files (the "Software"), to
-        //      deal in the Software without restriction, including without limitation the
-        //      rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
-        //      sell copies of the Software, and to permit persons to whom the Software is
-        //      furnished to do so, subject to the following conditions:
-        //
-        //      The above copyright notice and this permission notice shall be included in
-        //      all copies or substantial portions of the Software.
-        //
-        //      THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
-        //      IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
-        //      FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
-        //      AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
-        //      LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
-        //      FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
-        //      IN THE SOFTWARE.
-        if (!arg) {
-            // Need double quotation for empty argument
-            return '""';
-        }
-        if (!arg.includes(' ') && !arg.includes('\t') && !arg.includes('"')) {
-            // No quotation needed
-            return arg;
-        }
-        if (!arg.includes('"') && !arg.includes('\\')) {
-            // No embedded double quotes or backslashes, so I can just wrap
-            // quote marks around the whole thing.
-            return `"${arg}"`;
-        }
-        // Expected input/output:
-        //   input : hello"world
-        //   output: "hello\"world"
-        //   input : hello""world
-        //   output: "hello\"\"world"
-        //   input : hello\world
-        //   output: hello\world
-        //   input : hello\\world
-        //   output: hello\\world
-        //   input : hello\"world
-        //   output: "hello\\\"world"
-        //   input : hello\\"world
-        //   output: "hello\\\\\"world"
-        //   input : hello world\
-        //   output: "hello world\\" - note the comment in libuv actually reads "hello world\"
-        //                             but it appears the comment is wrong, it should be "hello world\\"
-        let reverse = '"';
-        let quoteHit = true;
-        for (let i = arg.length; i > 0; i--) {
-            // walk the string in reverse
-            reverse += arg[i - 1];
-            if (quoteHit && arg[i - 1] === '\\') {
-                reverse += '\\';
-            }
-            else if (arg[i - 1] === '"') {
-                quoteHit = true;
-                reverse += '\\';
-            }
-            else {
-                quoteHit = false;
-            }
-        }
-        reverse += '"';
-        return reverse.split('').reverse().join('');
-    }
-    _cloneExecOptions(options) {
-        options = options || {};
-        const result = {
-            cwd: options.cwd || process.cwd(),
-            env: options.env || process.env,
-            silent: options.silent || false,
-            windowsVerbatimArguments: options.windowsVerbatimArguments || false,
-            failOnStdErr: options.failOnStdErr || false,
-            ignoreReturnCode: options.ignoreReturnCode || false,
-            delay: options.delay || 10000
-        };
-        result.outStream = options.outStream || process.stdout;
-        result.errStream = options.errStream || process.stderr;
-        return result;
-    }
-    _getSpawnOptions(options, toolPath) {
-        options = options || {};
-        const result = {};
-        result.cwd = options.cwd;
-        result.env = options.env;
-        result['windowsVerbatimArguments'] =
-            options.windowsVerbatimArguments || this._isCmdFile();
-        if (options.windowsVerbatimArguments) {
-            result.argv0 = `"${toolPath}"`;
-        }
-        return result;
-    }
-    exec() {
-        return toolrunner_awaiter(this, void 0, void 0, function* () {
-            // root the tool path if it is unrooted and contains relative pathing
-            if (!isRooted(this.toolPath) &&
-                (this.toolPath.includes('/') ||
-                    (toolrunner_IS_WINDOWS && this.toolPath.includes('\\')))) {
-                // prefer options.cwd if it is specified, however options.cwd may also need to be rooted
-                this.toolPath = external_path_namespaceObject.resolve(process.cwd(), this.options.cwd || process.cwd(), this.toolPath);
-            }
-            // if the tool is only a file name, then resolve it from the PATH
-            // otherwise verify it exists (add extension on Windows if necessary)
-            this.toolPath = yield which(this.toolPath, true);
-            return new Promise((resolve, reject) => toolrunner_awaiter(this, void 0, void 0, function* () {
-                this._debug(`exec tool: ${this.toolPath}`);
-                this._debug('arguments:');
-                for (const arg of this.args) {
-                    this._debug(`   ${arg}`);
-                }
-                const optionsNonNull = this._cloneExecOptions(this.options);
-                if (!optionsNonNull.silent && optionsNonNull.outStream) {
-                    optionsNonNull.outStream.write(this._getCommandString(optionsNonNull) + external_os_namespaceObject.EOL);
-                }
-                const state = new ExecState(optionsNonNull, this.toolPath);
-                state.on('debug', (message) => {
-                    this._debug(message);
-                });
-                if (this.options.cwd && !(yield exists(this.options.cwd))) {
-                    return reject(new Error(`The cwd: ${this.options.cwd} does not exist!`));
-                }
-                const fileName = this._getSpawnFileName();
-                const cp = external_child_process_namespaceObject.spawn(fileName, this._getSpawnArgs(optionsNonNull), this._getSpawnOptions(this.options, fileName));
-                let stdbuffer = '';
-                if (cp.stdout) {
-                    cp.stdout.on('data', (data) => {
-                        if (this.options.listeners && this.options.listeners.stdout) {
-                            this.options.listeners.stdout(data);
-                        }
-                        if (!optionsNonNull.silent && optionsNonNull.outStream) {
-                            optionsNonNull.outStream.write(data);
-                        }
-                        stdbuffer = this._processLineBuffer(data, stdbuffer, (line) => {
-                            if (this.options.listeners && this.options.listeners.stdline) {
-                                this.options.listeners.stdline(line);
-                            }
-                        });
-                    });
-                }
-                let errbuffer = '';
-                if (cp.stderr) {
-                    cp.stderr.on('data', (data) => {
-                        state.processStderr = true;
-                        if (this.options.listeners && this.options.listeners.stderr) {
-                            this.options.listeners.stderr(data);
-                        }
-                        if (!optionsNonNull.silent &&
-                            optionsNonNull.errStream &&
-                            optionsNonNull.outStream) {
-                            const s = optionsNonNull.failOnStdErr
-                                ? optionsNonNull.errStream
-                                : optionsNonNull.outStream;
-                            s.write(data);
-                        }
-                        errbuffer = this._processLineBuffer(data, errbuffer, (line) => {
-                            if (this.options.listeners && this.options.listeners.errline) {
-                                this.options.listeners.errline(line);
-                            }
-                        });
-                    });
-                }
-                cp.on('error', (err) => {
-                    state.processError = err.message;
-                    state.processExited = true;
-                    state.processClosed = true;
-                    state.CheckComplete();
-                });
-                cp.on('exit', (code) => {
-                    state.processExitCode = code;
-                    state.processExited = true;
-                    this._debug(`Exit code ${code} received from tool '${this.toolPath}'`);
-                    state.CheckComplete();
-                });
-                cp.on('close', (code) => {
-                    state.processExitCode = code;
-                    state.processExited = true;
-                    state.processClosed = true;
-                    this._debug(`STDIO streams have closed for tool '${this.toolPath}'`);
-                    state.CheckComplete();
-                });
-                state.on('done', (error, exitCode) => {
-                    if (stdbuffer.length > 0) {
-                        this.emit('stdline', stdbuffer);
-                    }
-                    if (errbuffer.length > 0) {
-                        this.emit('errline', errbuffer);
-                    }
-                    cp.removeAllListeners();
-                    if (error) {
-                        reject(error);
-                    }
-                    else {
-                        resolve(exitCode);
-                    }
-                });
-                if (this.options.input) {
-                    if (!cp.stdin) {
-                        throw new Error('child process missing stdin');
-                    }
-                    cp.stdin.end(this.options.input);
-                }
-            }));
-        });
-    }
+	constructor(toolPath, args, options) {
+		super();
+		if (!toolPath) {
+			throw new Error("Parameter 'toolPath' cannot be null or empty.");
+		}
+		this.toolPath = toolPath;
+		this.args = args || [];
+		this.options = options || {};
+	}
+	_debug(message) {
+		if (this.options.listeners && this.options.listeners.debug) {
+			this.options.listeners.debug(message);
+		}
+	}
+	_getCommandString(options, noPrefix) {
+		const toolPath = this._getSpawnFileName();
+		const args = this._getSpawnArgs(options);
+		let cmd = noPrefix ? '' : '[command]'; // omit prefix when piped to a second tool
+		if (toolrunner_IS_WINDOWS) {
+			// Windows + cmd file
+			if (this._isCmdFile()) {
+				cmd += toolPath;
+				for (const a of args) {
+					cmd += ` ${a}`;
+				}
+			}
+			// Windows + verbatim
+			else if (options.windowsVerbatimArguments) {
+				cmd += `"${toolPath}"`;
+				for (const a of args) {
+					cmd += ` ${a}`;
+				}
+			}
+			// Windows (regular)
+			else {
+				cmd += this._windowsQuoteCmdArg(toolPath);
+				for (const a of args) {
+					cmd += ` ${this._windowsQuoteCmdArg(a)}`;
+				}
+			}
+		}
+		else {
+			// OSX/Linux - this can likely be improved with some form of quoting.
+			// creating processes on Unix is fundamentally different than Windows.
+			// on Unix, execvp() takes an arg array.
+			cmd += toolPath;
+			for (const a of args) {
+				cmd += ` ${a}`;
+			}
+		}
+		return cmd;
+	}
+	_processLineBuffer(data, strBuffer, onLine) {
+		try {
+			let s = strBuffer + data.toString();
+			let n = s.indexOf(external_os_namespaceObject.EOL);
+			while (n > -1) {
+				const line = s.substring(0, n);
+				onLine(line);
+				// the rest of the string ...
+				s = s.substring(n + external_os_namespaceObject.EOL.length);
+				n = s.indexOf(external_os_namespaceObject.EOL);
+			}
+			return s;
+		}
+		catch (err) {
+			// streaming lines to console is best effort.  Don't fail a build.
+			this._debug(`error processing line. Failed with error ${err}`);
+			return '';
+		}
+	}
+	_getSpawnFileName() {
+		if (toolrunner_IS_WINDOWS) {
+			if (this._isCmdFile()) {
+				return process.env['COMSPEC'] || 'cmd.exe';
+			}
+		}
+		return this.toolPath;
+	}
+	_getSpawnArgs(options) {
+		if (toolrunner_IS_WINDOWS) {
+			if (this._isCmdFile()) {
+				let argline = `/D /S /C "${this._windowsQuoteCmdArg(this.toolPath)}`;
+				for (const a of this.args) {
+					argline += ' ';
+					argline += options.windowsVerbatimArguments
+						? a
+						: this._windowsQuoteCmdArg(a);
+				}
+				argline += '"';
+				return [argline];
+			}
+		}
+		return this.args;
+	}
+	_endsWith(str, end) {
+		return str.endsWith(end);
+	}
+	_isCmdFile() {
+		const upperToolPath = this.toolPath.toUpperCase();
+		return (this._endsWith(upperToolPath, '.CMD') ||
+			this._endsWith(upperToolPath, '.BAT'));
+	}
+	_windowsQuoteCmdArg(arg) {
+		// for .exe, apply the normal quoting rules that libuv applies
+		if (!this._isCmdFile()) {
+			return this._uvQuoteCmdArg(arg);
+		}
+		// otherwise apply quoting rules specific to the cmd.exe command line parser.
+		// the libuv rules are generic and are not designed specifically for cmd.exe
+		// command line parser.
+		//
+		// for a detailed description of the cmd.exe command line parser, refer to
+		// http://stackoverflow.com/questions/4094699/how-does-the-windows-command-interpreter-cmd-exe-parse-scripts/7970912#7970912
+		// need quotes for empty arg
+		if (!arg) {
+			return '""';
+		}
+		// determine whether the arg needs to be quoted
+		const cmdSpecialChars = [
+			' ',
+			'\t',
+			'&',
+			'(',
+			')',
+			'[',
+			']',
+			'{',
+			'}',
+			'^',
+			'=',
+			';',
+			'!',
+			"'",
+			'+',
+			',',
+			'`',
+			'~',
+			'|',
+			'<',
+			'>',
+			'"'
+		];
+		let needsQuotes = false;
+		for (const char of arg) {
+			if (cmdSpecialChars.some(x => x === char)) {
+				needsQuotes = true;
+				break;
+			}
+		}
+		// short-circuit if quotes not needed
+		if (!needsQuotes) {
+			return arg;
+		}
+		// the following quoting rules are very similar to the rules that by libuv applies.
+		//
+		// 1) wrap the string in quotes
+		//
+		// 2) double-up quotes - i.e. " => ""
+		//
+		//    this is different from the libuv quoting rules. libuv replaces " with \", which unfortunately
+		//    doesn't work well with a cmd.exe command line.
+		//
+		//    note, replacing " with "" also works well if the arg is passed to a downstream .NET console app.
+		//    for example, the command line:
+		//          foo.exe "myarg:""my val"""
+		//    is parsed by a .NET console app into an arg array:
+		//          [ "myarg:\"my val\"" ]
+		//    which is the same end result when applying libuv quoting rules. although the actual
+		//    command line from libuv quoting rules would look like:
+		//          foo.exe "myarg:\"my val\""
+		//
+		// 3) double-up slashes that precede a quote,
+		//    e.g.  hello \world    => "hello \world"
+		//          hello\"world    => "hello\\""world"
+		//          hello\\"world   => "hello\\\\""world"
+		//          hello world\    => "hello world\\"
+		//
+		//    technically this is not required for a cmd.exe command line, or the batch argument parser.
+		//    the reasons for including this as a .cmd quoting rule are:
+		//
+		//    a) this is optimized for the scenario where the argument is passed from the .cmd file to an
+		//       external program. many programs (e.g. .NET console apps) rely on the slash-doubling rule.
+		//
+		//    b) it's what we've been doing previously (by deferring to node default behavior) and we
+		//       haven't heard any complaints about that aspect.
+		//
+		// note, a weakness of the quoting rules chosen here, is that % is not escaped. in fact, % cannot be
+		// escaped when used on the command line directly - even though within a .cmd file % can be escaped
+		// by using %%.
+		//
+		// the saving grace is, on the command line, %var% is left as-is if var is not defined. this contrasts
+		// the line parsing rules within a .cmd file, where if var is not defined it is replaced with nothing.
+		//
+		// one option that was explored was replacing % with ^% - i.e. %var% => ^%var^%. this hack would
+		// often work, since it is unlikely that var^ would exist, and the ^ character is removed when the
+		// variable is used. the problem, however, is that ^ is not removed when %* is used to pass the args
+		// to an external program.
+		//
+		// an unexplored potential solution for the % escaping problem, is to create a wrapper .cmd file.
+		// % can be escaped within a .cmd file.
+		let reverse = '"';
+		let quoteHit = true;
+		for (let i = arg.length; i > 0; i--) {
+			// walk the string in reverse
+			reverse += arg[i - 1];
+			if (quoteHit && arg[i - 1] === '\\') {
+				reverse += '\\'; // double the slash
+			}
+			else if (arg[i - 1] === '"') {
+				quoteHit = true;
+				reverse += '"'; // double the quote
+			}
+			else {
+				quoteHit = false;
+			}
+		}
+		reverse += '"';
+		return reverse.split('').reverse().join('');
+	}
+	_uvQuoteCmdArg(arg) {
+		// Tool runner wraps child_process.spawn() and needs to apply the same quoting as
+		// Node in certain cases where the undocumented spawn option windowsVerbatimArguments
+		// is used.
+		//
+		// Since this function is a port of quote_cmd_arg from Node 4.x (technically, lib UV,
+		// see https://github.com/nodejs/node/blob/v4.x/deps/uv/src/win/process.c for details),
+		// pasting copyright notice from Node within this function:
+		//
+		//      Copyright Joyent, Inc. and other Node contributors. All rights reserved.
+		//
+		//      Permission is hereby granted, free of charge, to any person obtaining a copy
+		//      of this software and associated documentation files (the "Software"), to
+		//      deal in the Software without restriction, including without limitation the
+		//      rights to use, copy, modify, merge, publish, distribute, sublicense, and/or
+		//      sell copies of the Software, and to permit persons to whom the Software is
+		//      furnished to do so, subject to the following conditions:
+		//
+		//      The above copyright notice and this permission notice shall be included in
+		//      all copies or substantial portions of the Software.
+		//
+		//      THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR
+		//      IMPLIED, INCLUDING BUT NOT LIMITED TO THE WARRANTIES OF MERCHANTABILITY,
+		//      FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE
+		//      AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
+		//      LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING
+		//      FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS
+		//      IN THE SOFTWARE.
+		if (!arg) {
+			// Need double quotation for empty argument
+			return '""';
+		}
+		if (!arg.includes(' ') && !arg.includes('\t') && !arg.includes('"')) {
+			// No quotation needed
+			return arg;
+		}
+		if (!arg.includes('"') && !arg.includes('\\')) {
+			// No embedded double quotes or backslashes, so I can just wrap
+			// quote marks around the whole thing.
+			return `"${arg}"`;
+		}
+		// Expected input/output:
+		//   input : hello"world
+		//   output: "hello\"world"
+		//   input : hello""world
+		//   output: "hello\"\"world"
+		//   input : hello\world
+		//   output: hello\world
+		//   input : hello\\world
+		//   output: hello\\world
+		//   input : hello\"world
+		//   output: "hello\\\"world"
+		//   input : hello\\"world
+		//   output: "hello\\\\\"world"
+		//   input : hello world\
+		//   output: "hello world\\" - note the comment in libuv actually reads "hello world\"
+		//                             but it appears the comment is wrong, it should be "hello world\\"
+		let reverse = '"';
+		let quoteHit = true;
+		for (let i = arg.length; i > 0; i--) {
+			// walk the string in reverse
+			reverse += arg[i - 1];
+			if (quoteHit && arg[i - 1] === '\\') {
+				reverse += '\\';
+			}
+			else if (arg[i - 1] === '"') {
+				quoteHit = true;
+				reverse += '\\';
+			}
+			else {
+				quoteHit = false;
+			}
+		}
+		reverse += '"';
+		return reverse.split('').reverse().join('');
+	}
+	_cloneExecOptions(options) {
+		options = options || {};
+		const result = {
+			cwd: options.cwd || process.cwd(),
+			env: options.env || process.env,
+			silent: options.silent || false,
+			windowsVerbatimArguments: options.windowsVerbatimArguments || false,
+			failOnStdErr: options.failOnStdErr || false,
+			ignoreReturnCode: options.ignoreReturnCode || false,
+			delay: options.delay || 10000
+		};
+		result.outStream = options.outStream || process.stdout;
+		result.errStream = options.errStream || process.stderr;
+		return result;
+	}
+	_getSpawnOptions(options, toolPath) {
+		options = options || {};
+		const result = {};
+		result.cwd = options.cwd;
+		result.env = options.env;
+		result['windowsVerbatimArguments'] =
+			options.windowsVerbatimArguments || this._isCmdFile();
+		if (options.windowsVerbatimArguments) {
+			result.argv0 = `"${toolPath}"`;
+		}
+		return result;
+	}
+	exec() {
+		return toolrunner_awaiter(this, void 0, void 0, function* () {
+			// root the tool path if it is unrooted and contains relative pathing
+			if (!isRooted(this.toolPath) &&
+				(this.toolPath.includes('/') ||
+					(toolrunner_IS_WINDOWS && this.toolPath.includes('\\')))) {
+				// prefer options.cwd if it is specified, however options.cwd may also need to be rooted
+				this.toolPath = external_path_namespaceObject.resolve(process.cwd(), this.options.cwd || process.cwd(), this.toolPath);
+			}
+			// if the tool is only a file name, then resolve it from the PATH
+			// otherwise verify it exists (add extension on Windows if necessary)
+			this.toolPath = yield which(this.toolPath, true);
+			return new Promise((resolve, reject) => toolrunner_awaiter(this, void 0, void 0, function* () {
+				this._debug(`exec tool: ${this.toolPath}`);
+				this._debug('arguments:');
+				for (const arg of this.args) {
+					this._debug(`   ${arg}`);
+				}
+				const optionsNonNull = this._cloneExecOptions(this.options);
+				if (!optionsNonNull.silent && optionsNonNull.outStream) {
+					optionsNonNull.outStream.write(this._getCommandString(optionsNonNull) + external_os_namespaceObject.EOL);
+				}
+				const state = new ExecState(optionsNonNull, this.toolPath);
+				state.on('debug', (message) => {
+					this._debug(message);
+				});
+				if (this.options.cwd && !(yield exists(this.options.cwd))) {
+					return reject(new Error(`The cwd: ${this.options.cwd} does not exist!`));
+				}
+				const fileName = this._getSpawnFileName();
+				const cp = external_child_process_namespaceObject.spawn(fileName, this._getSpawnArgs(optionsNonNull), this._getSpawnOptions(this.options, fileName));
+				let stdbuffer = '';
+				if (cp.stdout) {
+					cp.stdout.on('data', (data) => {
+						if (this.options.listeners && this.options.listeners.stdout) {
+							this.options.listeners.stdout(data);
+						}
+						if (!optionsNonNull.silent && optionsNonNull.outStream) {
+							optionsNonNull.outStream.write(data);
+						}
+						stdbuffer = this._processLineBuffer(data, stdbuffer, (line) => {
+							if (this.options.listeners && this.options.listeners.stdline) {
+								this.options.listeners.stdline(line);
+							}
+						});
+					});
+				}
+				let errbuffer = '';
+				if (cp.stderr) {
+					cp.stderr.on('data', (data) => {
+						state.processStderr = true;
+						if (this.options.listeners && this.options.listeners.stderr) {
+							this.options.listeners.stderr(data);
+						}
+						if (!optionsNonNull.silent &&
+							optionsNonNull.errStream &&
+							optionsNonNull.outStream) {
+							const s = optionsNonNull.failOnStdErr
+								? optionsNonNull.errStream
+								: optionsNonNull.outStream;
+							s.write(data);
+						}
+						errbuffer = this._processLineBuffer(data, errbuffer, (line) => {
+							if (this.options.listeners && this.options.listeners.errline) {
+								this.options.listeners.errline(line);
+							}
+						});
+					});
+				}
+				cp.on('error', (err) => {
+					state.processError = err.message;
+					state.processExited = true;
+					state.processClosed = true;
+					state.CheckComplete();
+				});
+				cp.on('exit', (code) => {
+					state.processExitCode = code;
+					state.processExited = true;
+					this._debug(`Exit code ${code} received from tool '${this.toolPath}'`);
+					state.CheckComplete();
+				});
+				cp.on('close', (code) => {
+					state.processExitCode = code;
+					state.processExited = true;
+					state.processClosed = true;
+					this._debug(`STDIO streams have closed for tool '${this.toolPath}'`);
+					state.CheckComplete();
+				});
+				state.on('done', (error, exitCode) => {
+					if (stdbuffer.length > 0) {
+						this.emit('stdline', stdbuffer);
+					}
+					if (errbuffer.length > 0) {
+						this.emit('errline', errbuffer);
+					}
+					cp.removeAllListeners();
+					if (error) {
+						reject(error);
+					}
+					else {
+						resolve(exitCode);
+					}
+				});
+				if (this.options.input) {
+					if (!cp.stdin) {
+						throw new Error('child process missing stdin');
+					}
+					cp.stdin.end(this.options.input);
+				}
+			}));
+		});
+	}
 }
 function argStringToArray(argString) {
-    const args = [];
-    let inQuotes = false;
-    let escaped = false;
-    let arg = '';
-    function append(c) {
-        // we only escape double quotes.
-        if (escaped && c !== '"') {
-            arg += '\\';
-        }
-        arg += c;
-        escaped = false;
-    }
-    for (let i = 0; i < argString.length; i++) {
-        const c = argString.charAt(i);
-        if (c === '"') {
-            if (!escaped) {
-                inQuotes = !inQuotes;
-            }
-            else {
-                append(c);
-            }
-            continue;
-        }
-        if (c === '\\' && escaped) {
-            append(c);
-            continue;
-        }
-        if (c === '\\' && inQuotes) {
-            escaped = true;
-            continue;
-        }
-        if (c === ' ' && !inQuotes) {
-            if (arg.length > 0) {
-                args.push(arg);
-                arg = '';
-            }
-            continue;
-        }
-        append(c);
-    }
-    if (arg.length > 0) {
-        args.push(arg.trim());
-    }
-    return args;
+	const args = [];
+	let inQuotes = false;
+	let escaped = false;
+	let arg = '';
+	function append(c) {
+		// we only escape double quotes.
+		if (escaped && c !== '"') {
+			arg += '\\';
+		}
+		arg += c;
+		escaped = false;
+	}
+	for (let i = 0; i < argString.length; i++) {
+		const c = argString.charAt(i);
+		if (c === '"') {
+			if (!escaped) {
+				inQuotes = !inQuotes;
+			}
+			else {
+				append(c);
+			}
+			continue;
+		}
+		if (c === '\\' && escaped) {
+			append(c);
+			continue;
+		}
+		if (c === '\\' && inQuotes) {
+			escaped = true;
+			continue;
+		}
+		if (c === ' ' && !inQuotes) {
+			if (arg.length > 0) {
+				args.push(arg);
+				arg = '';
+			}
+			continue;
+		}
+		append(c);
+	}
+	if (arg.length > 0) {
+		args.push(arg.trim());
+	}
+	return args;
 }
 class ExecState extends external_events_.EventEmitter {
-    constructor(options, toolPath) {
-        super();
-        this.processClosed = false; // tracks whether the process has exited and stdio is closed
-        this.processError = '';
-        this.processExitCode = 0;
-        this.processExited = false; // tracks whether the process has exited
-        this.processStderr = false; // tracks whether stderr was written to
-        this.delay = 10000; // 10 seconds
-        this.done = false;
-        this.timeout = null;
-        if (!toolPath) {
-            throw new Error('toolPath must not be empty');
-        }
-        this.options = options;
-        this.toolPath = toolPath;
-        if (options.delay) {
-            this.delay = options.delay;
-        }
-    }
-    CheckComplete() {
-        if (this.done) {
-            return;
-        }
-        if (this.processClosed) {
-            this._setResult();
-        }
-        else if (this.processExited) {
-            this.timeout = (0,external_timers_namespaceObject.setTimeout)(ExecState.HandleTimeout, this.delay, this);
-        }
-    }
-    _debug(message) {
-        this.emit('debug', message);
-    }
-    _setResult() {
-        // determine whether there is an error
-        let error;
-        if (this.processExited) {
-            if (this.processError) {
-                error = new Error(`There was an error when attempting to execute the process '${this.toolPath}'. This may indicate the process failed to start. Error: ${this.processError}`);
-            }
-            else if (this.processExitCode !== 0 && !this.options.ignoreReturnCode) {
-                error = new Error(`The process '${this.toolPath}' failed with exit code ${this.processExitCode}`);
-            }
-            else if (this.processStderr && this.options.failOnStdErr) {
-                error = new Error(`The process '${this.toolPath}' failed because one or more lines were written to the STDERR stream`);
-            }
-        }
-        // clear the timeout
-        if (this.timeout) {
-            clearTimeout(this.timeout);
-            this.timeout = null;
-        }
-        this.done = true;
-        this.emit('done', error, this.processExitCode);
-    }
-    static HandleTimeout(state) {
-        if (state.done) {
-            return;
-        }
-        if (!state.processClosed && state.processExited) {
-            const message = `The STDIO streams did not close within ${state.delay / 1000} seconds of the exit event from process '${state.toolPath}'. This may indicate a child process inherited the STDIO streams and has not yet exited.`;
-            state._debug(message);
-        }
-        state._setResult();
-    }
+	constructor(options, toolPath) {
+		super();
+		this.processClosed = false; // tracks whether the process has exited and stdio is closed
+		this.processError = '';
+		this.processExitCode = 0;
+		this.processExited = false; // tracks whether the process has exited
+		this.processStderr = false; // tracks whether stderr was written to
+		this.delay = 10000; // 10 seconds
+		this.done = false;
+		this.timeout = null;
+		if (!toolPath) {
+			throw new Error('toolPath must not be empty');
+		}
+		this.options = options;
+		this.toolPath = toolPath;
+		if (options.delay) {
+			this.delay = options.delay;
+		}
+	}
+	CheckComplete() {
+		if (this.done) {
+			return;
+		}
+		if (this.processClosed) {
+			this._setResult();
+		}
+		else if (this.processExited) {
+			this.timeout = (0,external_timers_namespaceObject.setTimeout)(ExecState.HandleTimeout, this.delay, this);
+		}
+	}
+	_debug(message) {
+		this.emit('debug', message);
+	}
+	_setResult() {
+		// determine whether there is an error
+		let error;
+		if (this.processExited) {
+			if (this.processError) {
+				error = new Error(`There was an error when attempting to execute the process '${this.toolPath}'. This may indicate the process failed to start. Error: ${this.processError}`);
+			}
+			else if (this.processExitCode !== 0 && !this.options.ignoreReturnCode) {
+				error = new Error(`The process '${this.toolPath}' failed with exit code ${this.processExitCode}`);
+			}
+			else if (this.processStderr && this.options.failOnStdErr) {
+				error = new Error(`The process '${this.toolPath}' failed because one or more lines were written to the STDERR stream`);
+			}
+		}
+		// clear the timeout
+		if (this.timeout) {
+			clearTimeout(this.timeout);
+			this.timeout = null;
+		}
+		this.done = true;
+		this.emit('done', error, this.processExitCode);
+	}
+	static HandleTimeout(state) {
+		if (state.done) {
+			return;
+		}
+		if (!state.processClosed && state.processExited) {
+			const message = `The STDIO streams did not close within ${state.delay / 1000} seconds of the exit event from process '${state.toolPath}'. This may indicate a child process inherited the STDIO streams and has not yet exited.`;
+			state._debug(message);
+		}
+		state._setResult();
+	}
 }
 //# sourceMappingURL=toolrunner.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/exec/lib/exec.js
 var exec_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
 function exec_exec(commandLine, args, options) {
-    return exec_awaiter(this, void 0, void 0, function* () {
-        const commandArgs = tr.argStringToArray(commandLine);
-        if (commandArgs.length === 0) {
-            throw new Error(`Parameter 'commandLine' cannot be null or empty.`);
-        }
-        // Path to tool to execute should be first arg
-        const toolPath = commandArgs[0];
-        args = commandArgs.slice(1).concat(args || []);
-        const runner = new tr.ToolRunner(toolPath, args, options);
-        return runner.exec();
-    });
+	return exec_awaiter(this, void 0, void 0, function* () {
+		const commandArgs = tr.argStringToArray(commandLine);
+		if (commandArgs.length === 0) {
+			throw new Error(`Parameter 'commandLine' cannot be null or empty.`);
+		}
+		// Path to tool to execute should be first arg
+		const toolPath = commandArgs[0];
+		args = commandArgs.slice(1).concat(args || []);
+		const runner = new tr.ToolRunner(toolPath, args, options);
+		return runner.exec();
+	});
 }
 function getExecOutput(commandLine, args, options) {
-    return exec_awaiter(this, void 0, void 0, function* () {
-        var _a, _b;
-        let stdout = '';
-        let stderr = '';
-        //Using string decoder covers the case where a mult-byte character is split
-        const stdoutDecoder = new StringDecoder('utf8');
-        const stderrDecoder = new StringDecoder('utf8');
-        const originalStdoutListener = (_a = options === null || options === void 0 ? void 0 : options.listeners) === null || _a === void 0 ? void 0 : _a.stdout;
-        const originalStdErrListener = (_b = options === null || options === void 0 ? void 0 : options.listeners) === null || _b === void 0 ? void 0 : _b.stderr;
-        const stdErrListener = (data) => {
-            stderr += stderrDecoder.write(data);
-            if (originalStdErrListener) {
-                originalStdErrListener(data);
-            }
-        };
-        const stdOutListener = (data) => {
-            stdout += stdoutDecoder.write(data);
-            if (originalStdoutListener) {
-                originalStdoutListener(data);
-            }
-        };
-        const listeners = Object.assign(Object.assign({}, options === null || options === void 0 ? void 0 : options.listeners), { stdout: stdOutListener, stderr: stdErrListener });
-        const exitCode = yield exec_exec(commandLine, args, Object.assign(Object.assign({}, options), { listeners }));
-        //flush any remaining characters
-        stdout += stdoutDecoder.end();
-        stderr += stderrDecoder.end();
-        return {
-            exitCode,
-            stdout,
-            stderr
-        };
-    });
+	return exec_awaiter(this, void 0, void 0, function* () {
+		var _a, _b;
+		let stdout = '';
+		let stderr = '';
+		//Using string decoder covers the case where a mult-byte character is split
+		const stdoutDecoder = new StringDecoder('utf8');
+		const stderrDecoder = new StringDecoder('utf8');
+		const originalStdoutListener = (_a = options === null || options === void 0 ? void 0 : options.listeners) === null || _a === void 0 ? void 0 : _a.stdout;
+		const originalStdErrListener = (_b = options === null || options === void 0 ? void 0 : options.listeners) === null || _b === void 0 ? void 0 : _b.stderr;
+		const stdErrListener = (data) => {
+			stderr += stderrDecoder.write(data);
+			if (originalStdErrListener) {
+				originalStdErrListener(data);
+			}
+		};
+		const stdOutListener = (data) => {
+			stdout += stdoutDecoder.write(data);
+			if (originalStdoutListener) {
+				originalStdoutListener(data);
+			}
+		};
+		const listeners = Object.assign(Object.assign({}, options === null || options === void 0 ? void 0 : options.listeners), { stdout: stdOutListener, stderr: stdErrListener });
+		const exitCode = yield exec_exec(commandLine, args, Object.assign(Object.assign({}, options), { listeners }));
+		//flush any remaining characters
+		stdout += stdoutDecoder.end();
+		stderr += stderrDecoder.end();
+		return {
+			exitCode,
+			stdout,
+			stderr
+		};
+	});
 }
 //# sourceMappingURL=exec.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/platform.js
 var platform_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
 const getWindowsInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
-    const { stdout: version } = yield exec.getExecOutput('powershell -command "(Get-CimInstance -ClassName Win32_OperatingSystem).Version"', undefined, {
-        silent: true
-    });
-    const { stdout: name } = yield exec.getExecOutput('powershell -command "(Get-CimInstance -ClassName Win32_OperatingSystem).Caption"', undefined, {
-        silent: true
-    });
-    return {
-        name: name.trim(),
-        version: version.trim()
-    };
+	const { stdout: version } = yield exec.getExecOutput('powershell -command "(Get-CimInstance -ClassName Win32_OperatingSystem).Version"', undefined, {
+		silent: true
+	});
+	const { stdout: name } = yield exec.getExecOutput('powershell -command "(Get-CimInstance -ClassName Win32_OperatingSystem).Caption"', undefined, {
+		silent: true
+	});
+	return {
+		name: name.trim(),
+		version: version.trim()
+	};
 });
 const getMacOsInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
-    var _a, _b, _c, _d;
-    const { stdout } = yield exec.getExecOutput('sw_vers', undefined, {
-        silent: true
-    });
-    const version = (_b = (_a = stdout.match(/ProductVersion:\s*(.+)/)) === null || _a === void 0 ? void 0 : _a[1]) !== null && _b !== void 0 ? _b : '';
-    const name = (_d = (_c = stdout.match(/ProductName:\s*(.+)/)) === null || _c === void 0 ? void 0 : _c[1]) !== null && _d !== void 0 ? _d : '';
-    return {
-        name,
-        version
-    };
+	var _a, _b, _c, _d;
+	const { stdout } = yield exec.getExecOutput('sw_vers', undefined, {
+		silent: true
+	});
+	const version = (_b = (_a = stdout.match(/ProductVersion:\s*(.+)/)) === null || _a === void 0 ? void 0 : _a[1]) !== null && _b !== void 0 ? _b : '';
+	const name = (_d = (_c = stdout.match(/ProductName:\s*(.+)/)) === null || _c === void 0 ? void 0 : _c[1]) !== null && _d !== void 0 ? _d : '';
+	return {
+		name,
+		version
+	};
 });
 const getLinuxInfo = () => platform_awaiter(void 0, void 0, void 0, function* () {
-    const { stdout } = yield exec.getExecOutput('lsb_release', ['-i', '-r', '-s'], {
-        silent: true
-    });
-    const [name, version] = stdout.trim().split('\n');
-    return {
-        name,
-        version
-    };
+	const { stdout } = yield exec.getExecOutput('lsb_release', ['-i', '-r', '-s'], {
+		silent: true
+	});
+	const [name, version] = stdout.trim().split('\n');
+	return {
+		name,
+		version
+	};
 });
 const platform = external_os_namespaceObject.platform();
 const arch = external_os_namespaceObject.arch();
@@ -2738,28 +2738,28 @@ const isWindows = platform === 'win32';
 const isMacOS = platform === 'darwin';
 const isLinux = platform === 'linux';
 function getDetails() {
-    return platform_awaiter(this, void 0, void 0, function* () {
-        return Object.assign(Object.assign({}, (yield (isWindows
-            ? getWindowsInfo()
-            : isMacOS
-                ? getMacOsInfo()
-                : getLinuxInfo()))), { platform,
-            arch,
-            isWindows,
-            isMacOS,
-            isLinux });
-    });
+	return platform_awaiter(this, void 0, void 0, function* () {
+		return Object.assign(Object.assign({}, (yield (isWindows
+			? getWindowsInfo()
+			: isMacOS
+				? getMacOsInfo()
+				: getLinuxInfo()))), { platform,
+			arch,
+			isWindows,
+			isMacOS,
+			isLinux });
+	});
 }
 //# sourceMappingURL=platform.js.map
 ;// CONCATENATED MODULE: ./node_modules/@actions/core/lib/core.js
 var core_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arguments, P, generator) {
-    function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
-    return new (P || (P = Promise))(function (resolve, reject) {
-        function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
-        function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
-        function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
-        step((generator = generator.apply(thisArg, _arguments || [])).next());
-    });
+	function adopt(value) { return value instanceof P ? value : new P(function (resolve) { resolve(value); }); }
+	return new (P || (P = Promise))(function (resolve, reject) {
+		function fulfilled(value) { try { step(generator.next(value)); } catch (e) { reject(e); } }
+		function rejected(value) { try { step(generator["throw"](value)); } catch (e) { reject(e); } }
+		function step(result) { result.done ? resolve(result.value) : adopt(result.value).then(fulfilled, rejected); }
+		step((generator = generator.apply(thisArg, _arguments || [])).next());
+	});
 };
 
 
@@ -2769,142 +2769,142 @@ var core_awaiter = (undefined && undefined.__awaiter) || function (thisArg, _arg
 
 var ExitCode;
 (function (ExitCode) {
-    ExitCode[ExitCode["Success"] = 0] = "Success";
-    ExitCode[ExitCode["Failure"] = 1] = "Failure";
+	ExitCode[ExitCode["Success"] = 0] = "Success";
+	ExitCode[ExitCode["Failure"] = 1] = "Failure";
 })(ExitCode || (ExitCode = {}));
 //-----------------------------------------------------------------------
 // Variables
 //-----------------------------------------------------------------------
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 function exportVariable(name, val) {
-    const convertedVal = toCommandValue(val);
-    process.env[name] = convertedVal;
-    const filePath = process.env['GITHUB_ENV'] || '';
-    if (filePath) {
-        return issueFileCommand('ENV', prepareKeyValueMessage(name, val));
-    }
-    issueCommand('set-env', { name }, convertedVal);
+	const convertedVal = toCommandValue(val);
+	process.env[name] = convertedVal;
+	const filePath = process.env['GITHUB_ENV'] || '';
+	if (filePath) {
+		return issueFileCommand('ENV', prepareKeyValueMessage(name, val));
+	}
+	issueCommand('set-env', { name }, convertedVal);
 }
 function core_setSecret(secret) {
-    command_issueCommand('add-mask', {}, secret);
+	command_issueCommand('add-mask', {}, secret);
 }
 function addPath(inputPath) {
-    const filePath = process.env['GITHUB_PATH'] || '';
-    if (filePath) {
-        issueFileCommand('PATH', inputPath);
-    }
-    else {
-        issueCommand('add-path', {}, inputPath);
-    }
-    process.env['PATH'] = `${inputPath}${path.delimiter}${process.env['PATH']}`;
+	const filePath = process.env['GITHUB_PATH'] || '';
+	if (filePath) {
+		issueFileCommand('PATH', inputPath);
+	}
+	else {
+		issueCommand('add-path', {}, inputPath);
+	}
+	process.env['PATH'] = `${inputPath}${path.delimiter}${process.env['PATH']}`;
 }
 function getInput(name, options) {
-    const val = process.env[`INPUT_${name.replace(/ /g, '_').toUpperCase()}`] || '';
-    if (options && options.required && !val) {
-        throw new Error(`Input required and not supplied: ${name}`);
-    }
-    if (options && options.trimWhitespace === false) {
-        return val;
-    }
-    return val.trim();
+	const val = process.env[`INPUT_${name.replace(/ /g, '_').toUpperCase()}`] || '';
+	if (options && options.required && !val) {
+		throw new Error(`Input required and not supplied: ${name}`);
+	}
+	if (options && options.trimWhitespace === false) {
+		return val;
+	}
+	return val.trim();
 }
 function getMultilineInput(name, options) {
-    const inputs = getInput(name, options)
-        .split('\n')
-        .filter(x => x !== '');
-    if (options && options.trimWhitespace === false) {
-        return inputs;
-    }
-    return inputs.map(input => input.trim());
+	const inputs = getInput(name, options)
+		.split('\n')
+		.filter(x => x !== '');
+	if (options && options.trimWhitespace === false) {
+		return inputs;
+	}
+	return inputs.map(input => input.trim());
 }
 function getBooleanInput(name, options) {
-    const trueValue = ['true', 'True', 'TRUE'];
-    const falseValue = ['false', 'False', 'FALSE'];
-    const val = getInput(name, options);
-    if (trueValue.includes(val))
-        return true;
-    if (falseValue.includes(val))
-        return false;
-    throw new TypeError(`Input does not meet YAML 1.2 "Core Schema" specification: ${name}\n` +
-        `Support boolean input list: \`true | True | TRUE | false | False | FALSE\``);
+	const trueValue = ['true', 'True', 'TRUE'];
+	const falseValue = ['false', 'False', 'FALSE'];
+	const val = getInput(name, options);
+	if (trueValue.includes(val))
+		return true;
+	if (falseValue.includes(val))
+		return false;
+	throw new TypeError(`Input does not meet YAML 1.2 "Core Schema" specification: ${name}\n` +
+		`Support boolean input list: \`true | True | TRUE | false | False | FALSE\``);
 }
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 function setOutput(name, value) {
-    const filePath = process.env['GITHUB_OUTPUT'] || '';
-    if (filePath) {
-        return file_command_issueFileCommand('OUTPUT', file_command_prepareKeyValueMessage(name, value));
-    }
-    process.stdout.write(external_os_namespaceObject.EOL);
-    command_issueCommand('set-output', { name }, utils_toCommandValue(value));
+	const filePath = process.env['GITHUB_OUTPUT'] || '';
+	if (filePath) {
+		return file_command_issueFileCommand('OUTPUT', file_command_prepareKeyValueMessage(name, value));
+	}
+	process.stdout.write(external_os_namespaceObject.EOL);
+	command_issueCommand('set-output', { name }, utils_toCommandValue(value));
 }
 function setCommandEcho(enabled) {
-    issue('echo', enabled ? 'on' : 'off');
+	issue('echo', enabled ? 'on' : 'off');
 }
 //-----------------------------------------------------------------------
 // Results
 //-----------------------------------------------------------------------
 function setFailed(message) {
-    process.exitCode = ExitCode.Failure;
-    error(message);
+	process.exitCode = ExitCode.Failure;
+	error(message);
 }
 //-----------------------------------------------------------------------
 // Logging Commands
 //-----------------------------------------------------------------------
 function isDebug() {
-    return process.env['RUNNER_DEBUG'] === '1';
+	return process.env['RUNNER_DEBUG'] === '1';
 }
 function core_debug(message) {
-    command_issueCommand('debug', {}, message);
+	command_issueCommand('debug', {}, message);
 }
 function error(message, properties = {}) {
-    command_issueCommand('error', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
+	command_issueCommand('error', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
 function warning(message, properties = {}) {
-    command_issueCommand('warning', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
+	command_issueCommand('warning', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
 function notice(message, properties = {}) {
-    command_issueCommand('notice', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
+	command_issueCommand('notice', toCommandProperties(properties), message instanceof Error ? message.toString() : message);
 }
 function info(message) {
-    process.stdout.write(message + external_os_namespaceObject.EOL);
+	process.stdout.write(message + external_os_namespaceObject.EOL);
 }
 function startGroup(name) {
-    command_issue('group', name);
+	command_issue('group', name);
 }
 function endGroup() {
-    command_issue('endgroup');
+	command_issue('endgroup');
 }
 function group(name, fn) {
-    return core_awaiter(this, void 0, void 0, function* () {
-        startGroup(name);
-        let result;
-        try {
-            result = yield fn();
-        }
-        finally {
-            endGroup();
-        }
-        return result;
-    });
+	return core_awaiter(this, void 0, void 0, function* () {
+		startGroup(name);
+		let result;
+		try {
+			result = yield fn();
+		}
+		finally {
+			endGroup();
+		}
+		return result;
+	});
 }
 //-----------------------------------------------------------------------
 // Wrapper action state
 //-----------------------------------------------------------------------
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 function saveState(name, value) {
-    const filePath = process.env['GITHUB_STATE'] || '';
-    if (filePath) {
-        return file_command_issueFileCommand('STATE', file_command_prepareKeyValueMessage(name, value));
-    }
-    command_issueCommand('save-state', { name }, utils_toCommandValue(value));
+	const filePath = process.env['GITHUB_STATE'] || '';
+	if (filePath) {
+		return file_command_issueFileCommand('STATE', file_command_prepareKeyValueMessage(name, value));
+	}
+	command_issueCommand('save-state', { name }, utils_toCommandValue(value));
 }
 function getState(name) {
-    return process.env[`STATE_${name}`] || '';
+	return process.env[`STATE_${name}`] || '';
 }
 function getIDToken(aud) {
-    return core_awaiter(this, void 0, void 0, function* () {
-        return yield OidcClient.getIDToken(aud);
-    });
+	return core_awaiter(this, void 0, void 0, function* () {
+		return yield OidcClient.getIDToken(aud);
+	});
 }
 
 
@@ -2915,50 +2915,50 @@ function getIDToken(aud) {
 const count = (number, noun, plural = `${noun}s`) => `${number} ${number === 1 ? noun : plural}`;
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
 const text_visible = (text) => text
-    .replace(/\r\n/g, '\n')
-    .replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character));
+	.replace(/\r\n/g, '\n')
+	.replace(INVISIBLE, (character) => character === '\n' || character === '\t' ? character : codePointLabel(character));
 const visibleLine = (text, maxLength = 300) => {
-    const lines = text
-        // This bounds the work on huge input and leaves enough to show.
-        .slice(0, 20 * maxLength)
-        .split(/\r?\n/)
-        .map((line) => line.trim())
-        .filter((line) => line !== '');
-    const line = text_visible(lines.join(' / ').replaceAll('\t', ' '));
-    const characters = [...line];
-    return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
+	const lines = text
+		// This bounds the work on huge input and leaves enough to show.
+		.slice(0, 20 * maxLength)
+		.split(/\r?\n/)
+		.map((line) => line.trim())
+		.filter((line) => line !== '');
+	const line = text_visible(lines.join(' / ').replaceAll('\t', ' '));
+	const characters = [...line];
+	return characters.length <= maxLength ? line : `${characters.slice(0, maxLength).join('')}...`;
 };
 const text_inert = (text) => text_visible(text)
-    .split('\n')
-    .map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
-    .join('\n')
-    .replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`);
+	.split('\n')
+	.map((line) => line.replace(/^(\s*):(?=:)/u, (_, blanks) => `${blanks}${codePointLabel(':')}`))
+	.join('\n')
+	.replace(/##(\w*)\[/g, (_, name) => `##${name}${codePointLabel('[')}`);
 const codePointLabel = (character) => `{U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}}`;
 const withoutEnds = (text, noise) => withoutTail(withoutHead(text, noise), noise);
 const withoutHead = (text, noise) => {
-    let start = 0;
-    while (start < text.length && noise.test(text.charAt(start)))
-        start++;
-    return text.slice(start);
+	let start = 0;
+	while (start < text.length && noise.test(text.charAt(start)))
+		start++;
+	return text.slice(start);
 };
 const withoutTail = (text, noise) => {
-    let end = text.length;
-    while (end > 0 && noise.test(text.charAt(end - 1)))
-        end--;
-    return text.slice(0, end);
+	let end = text.length;
+	while (end > 0 && noise.test(text.charAt(end - 1)))
+		end--;
+	return text.slice(0, end);
 };
 const jsonFields = (text) => {
-    try {
-        const value = JSON.parse(text);
-        return typeof value === 'object' && value !== null ? value : {};
-    }
-    catch {
-        return {};
-    }
+	try {
+		const value = JSON.parse(text);
+		return typeof value === 'object' && value !== null ? value : {};
+	}
+	catch {
+		return {};
+	}
 };
 const splitOnce = (line, separator) => {
-    const at = line.indexOf(separator);
-    return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)];
+	const at = line.indexOf(separator);
+	return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at + separator.length)];
 };
 const singleQuoted = (word) => `'${word.replaceAll("'", "'\\''").replaceAll('\n', codePointLabel('\n'))}'`;
 const text_shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? word : singleQuoted(word);
@@ -2967,98 +2967,98 @@ const text_shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? wo
 
 const EVERY_MS = 10_000;
 const throttleLines = (write, now = Date.now) => {
-    let last = -Infinity;
-    return (line, ms = Infinity) => {
-        if (Math.min(ms, now() - last) < EVERY_MS)
-            return;
-        last = now();
-        write(line);
-    };
+	let last = -Infinity;
+	return (line, ms = Infinity) => {
+		if (Math.min(ms, now() - last) < EVERY_MS)
+			return;
+		last = now();
+		write(line);
+	};
 };
 const unstyled = (text) => text;
 const PLAIN = { title: unstyled, line: unstyled, warning: unstyled, error: unstyled };
 const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unstyled, style = PLAIN, redact, debugging, }) => {
-    const sanitize = (line) => inert(redact(line));
-    const info = (line) => print(style.line(wrap(sanitize(line))));
-    const aside = (line) => printError(wrapError(sanitize(line)));
-    return {
-        group: (title, work) => {
-            print(style.title(wrap(sanitize(`== ${title}`))));
-            return work();
-        },
-        info,
-        toned: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
-        aside,
-        progress: throttleLines(aside),
-        debugging,
-        debug: (line) => {
-            if (debugging)
-                info(`debug: ${line}`);
-        },
-        notice: (message) => info(`note: ${message}`),
-        warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
-        error: (text) => {
-            const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError);
-            printError([style.error(title), ...details].join('\n'));
-        },
-    };
+	const sanitize = (line) => inert(redact(line));
+	const info = (line) => print(style.line(wrap(sanitize(line))));
+	const aside = (line) => printError(wrapError(sanitize(line)));
+	return {
+		group: (title, work) => {
+			print(style.title(wrap(sanitize(`== ${title}`))));
+			return work();
+		},
+		info,
+		toned: (pieces) => print(pieces.map(({ text, tone }) => ((tone && style.tones?.[tone]) ?? unstyled)(sanitize(text))).join('')),
+		aside,
+		progress: throttleLines(aside),
+		debugging,
+		debug: (line) => {
+			if (debugging)
+				info(`debug: ${line}`);
+		},
+		notice: (message) => info(`note: ${message}`),
+		warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
+		error: (text) => {
+			const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError);
+			printError([style.error(title), ...details].join('\n'));
+		},
+	};
 };
 const ansiStyle = (on, off) => (text) => `\x1b[${on}m${text}\x1b[${off}m`;
 const [bold, red, green, yellow] = [ansiStyle(1, 22), ansiStyle(31, 39), ansiStyle(32, 39), ansiStyle(33, 39)];
 const MARKS = { '+': green, '-': red, '~': yellow };
 const COLOURS = {
-    title: bold,
-    line: (text) => (MARKS[/^ +([-+~])/.exec(text)?.[1] ?? ''] ?? String)(text),
-    warning: yellow,
-    error: (text) => bold(red(text)),
-    tones: { strong: bold, faint: ansiStyle(2, 22), good: green, warning: yellow, bad: red },
+	title: bold,
+	line: (text) => (MARKS[/^ +([-+~])/.exec(text)?.[1] ?? ''] ?? String)(text),
+	warning: yellow,
+	error: (text) => bold(red(text)),
+	tones: { strong: bold, faint: ansiStyle(2, 22), good: green, warning: yellow, bad: red },
 };
 const supportsColour = (stream, env) => {
-    if (env['NO_COLOR'])
-        return false;
-    if (env['FORCE_COLOR'])
-        return env['FORCE_COLOR'] !== '0';
-    return stream.isTTY === true && env['TERM'] !== 'dumb';
+	if (env['NO_COLOR'])
+		return false;
+	if (env['FORCE_COLOR'])
+		return env['FORCE_COLOR'] !== '0';
+	return stream.isTTY === true && env['TERM'] !== 'dumb';
 };
 const ERASE = '\x1b[0K';
 const gitlabLog = (plain, now = Date.now) => {
-    let sections = 0;
-    const mark = (what, name, title) => plain.print(`${ERASE}section_${what}:${Math.floor(now() / 1000)}:${name}\r${ERASE}${title}`);
-    return {
-        ...plainLog(plain),
-        group: async (title, work) => {
-            sections += 1;
-            const name = `etcd_deploy_${sections}`;
-            mark('start', name, inert(plain.redact(title)));
-            try {
-                return await work();
-            }
-            finally {
-                mark('end', name, '');
-            }
-        },
-    };
+	let sections = 0;
+	const mark = (what, name, title) => plain.print(`${ERASE}section_${what}:${Math.floor(now() / 1000)}:${name}\r${ERASE}${title}`);
+	return {
+		...plainLog(plain),
+		group: async (title, work) => {
+			sections += 1;
+			const name = `etcd_deploy_${sections}`;
+			mark('start', name, inert(plain.redact(title)));
+			try {
+				return await work();
+			}
+			finally {
+				mark('end', name, '');
+			}
+		},
+	};
 };
 const ERASE_LINE = '\r\x1b[2K';
 const DEFAULT_COLUMNS = 80;
 const terminalLog = ({ write, width, ...plain }) => {
-    let shown = false;
-    const erasingProgress = (print) => (text) => {
-        if (shown)
-            write(ERASE_LINE);
-        shown = false;
-        print(text);
-    };
-    const { print, printError = print } = plain;
-    return {
-        ...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
-        progress: (line) => {
-            // A line that wraps could not be erased completely.
-            const [first = ''] = inert(plain.redact(line)).split('\n');
-            write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`);
-            shown = true;
-        },
-    };
+	let shown = false;
+	const erasingProgress = (print) => (text) => {
+		if (shown)
+			write(ERASE_LINE);
+		shown = false;
+		print(text);
+	};
+	const { print, printError = print } = plain;
+	return {
+		...plainLog({ ...plain, print: erasingProgress(print), printError: erasingProgress(printError) }),
+		progress: (line) => {
+			// A line that wraps could not be erased completely.
+			const [first = ''] = inert(plain.redact(line)).split('\n');
+			write(`${ERASE_LINE}${[...first].slice(0, (width() || DEFAULT_COLUMNS) - 1).join('')}`);
+			shown = true;
+		},
+	};
 };
 
 ;// CONCATENATED MODULE: ./src/ci/github.ts
@@ -3067,44 +3067,44 @@ const terminalLog = ({ write, width, ...plain }) => {
 
 const ANNOTATION_LIMIT = 3500;
 const githubCi = (redact) => {
-    const sanitize = (text) => text_inert(redact(text));
-    const annotation = (say) => (text) => {
-        const whole = sanitize(text);
-        if (whole.length > ANNOTATION_LIMIT)
-            info(whole);
-        say(truncateAnnotation(whole));
-    };
-    return {
-        group: (title, work) => group(sanitize(title), work),
-        info: (text) => info(sanitize(text)),
-        progress: throttleLines((text) => info(sanitize(text))),
-        debugging: isDebug(),
-        // Not every runner hides these lines by itself.
-        debug: (text) => {
-            if (isDebug())
-                core_debug(sanitize(text));
-        },
-        notice: annotation(notice),
-        warning: annotation(warning),
-        mask: (secret) => core_setSecret(secret),
-        output: (name, value) => setOutput(name, text_visible(value)),
-        state: (name, value) => {
-            try {
-                saveState(name, value);
-            }
-            catch {
-                // The post step then knows less, which is no reason to fail.
-            }
-        },
-        summary: async (markdown) => {
-            // A runner without a summary page sets no file; that is no reason to fail.
-            if (process.env['GITHUB_STEP_SUMMARY'])
-                await summary.addRaw(text_visible(markdown), true).write();
-        },
-        // GitHub shows no such report by itself.
-        testReport: () => Promise.resolve(),
-        fail: annotation(setFailed),
-    };
+	const sanitize = (text) => text_inert(redact(text));
+	const annotation = (say) => (text) => {
+		const whole = sanitize(text);
+		if (whole.length > ANNOTATION_LIMIT)
+			info(whole);
+		say(truncateAnnotation(whole));
+	};
+	return {
+		group: (title, work) => group(sanitize(title), work),
+		info: (text) => info(sanitize(text)),
+		progress: throttleLines((text) => info(sanitize(text))),
+		debugging: isDebug(),
+		// Not every runner hides these lines by itself.
+		debug: (text) => {
+			if (isDebug())
+				core_debug(sanitize(text));
+		},
+		notice: annotation(notice),
+		warning: annotation(warning),
+		mask: (secret) => core_setSecret(secret),
+		output: (name, value) => setOutput(name, text_visible(value)),
+		state: (name, value) => {
+			try {
+				saveState(name, value);
+			}
+			catch {
+				// The post step then knows less, which is no reason to fail.
+			}
+		},
+		summary: async (markdown) => {
+			// A runner without a summary page sets no file; that is no reason to fail.
+			if (process.env['GITHUB_STEP_SUMMARY'])
+				await summary.addRaw(text_visible(markdown), true).write();
+		},
+		// GitHub shows no such report by itself.
+		testReport: () => Promise.resolve(),
+		fail: annotation(setFailed),
+	};
 };
 const savedState = (name) => getState(name);
 const inputText = (name) => getInput(name);
@@ -3115,19 +3115,19 @@ var external_node_tty_namespaceObject = require("node:tty");
 ;// CONCATENATED MODULE: ./src/ci/port.ts
 
 const STATE = {
-    at: 'at',
-    partial: 'partial',
-    notification: 'notification',
-    finished: 'finished',
+	at: 'at',
+	partial: 'partial',
+	notification: 'notification',
+	finished: 'finished',
 };
 const detectSystem = (env) => {
-    if (env['GITHUB_ACTIONS'] === 'true')
-        return 'github';
-    if (env['GITLAB_CI'] === 'true')
-        return 'gitlab';
-    if (env['CI'] === 'woodpecker' || env['DRONE'] === 'true')
-        return 'woodpecker';
-    return 'command-line';
+	if (env['GITHUB_ACTIONS'] === 'true')
+		return 'github';
+	if (env['GITLAB_CI'] === 'true')
+		return 'gitlab';
+	if (env['CI'] === 'woodpecker' || env['DRONE'] === 'true')
+		return 'woodpecker';
+	return 'command-line';
 };
 const isInCi = (env) => detectSystem(env) !== 'command-line' || Boolean(env['CI'] || env['JENKINS_URL'] || env['BUILD_URL']);
 const AT_TERMINAL = '_ETCD_DEPLOY_AT_TERMINAL';
@@ -3137,126 +3137,126 @@ const isStartedAtTerminal = (env) => !isInCi(env) && (env[AT_TERMINAL] === 'true
 
 const built = new Set();
 const remember = (command) => {
-    // The second form is what reaches the word wrapping.
-    built.add(command).add(text_inert(command));
-    return command;
+	// The second form is what reaches the word wrapping.
+	built.add(command).add(text_inert(command));
+	return command;
 };
 const shell = (syntax, ...values) => remember(String.raw({ raw: syntax }, ...values.map((value) => [value].flat().map(String).map(shellWord).join(' '))));
 const inSequence = (...commands) => remember(commands.join(' && '));
 const splitAtCommands = (message) => {
-    const commands = commandsIn(message).sort((a, b) => b.length - a.length);
-    if (commands.length === 0)
-        return [{ text: message, isCommand: false }];
-    const anyCommand = commands.map((command) => command.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
-    return message
-        .split(new RegExp(`(?<![\\w/-])(${anyCommand})(?![\\w/-])`))
-        .map((text, index) => ({ text, isCommand: index % 2 === 1 }))
-        .filter(({ text }) => text !== '');
+	const commands = commandsIn(message).sort((a, b) => b.length - a.length);
+	if (commands.length === 0)
+		return [{ text: message, isCommand: false }];
+	const anyCommand = commands.map((command) => command.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
+	return message
+		.split(new RegExp(`(?<![\\w/-])(${anyCommand})(?![\\w/-])`))
+		.map((text, index) => ({ text, isCommand: index % 2 === 1 }))
+		.filter(({ text }) => text !== '');
 };
 const commandsIn = (message) => [...built].filter((command) => message.includes(command));
 const unbreakableUnits = (text) => {
-    const units = [];
-    for (const piece of splitAtCommands(text)) {
-        const [first, ...others] = piece.isCommand ? [piece.text] : piece.text.split(/ (?! )/);
-        units.push(`${units.pop() ?? ''}${first}`, ...others);
-    }
-    return units;
+	const units = [];
+	for (const piece of splitAtCommands(text)) {
+		const [first, ...others] = piece.isCommand ? [piece.text] : piece.text.split(/ (?! )/);
+		units.push(`${units.pop() ?? ''}${first}`, ...others);
+	}
+	return units;
 };
 const advised_command_endsWithCommand = (message) => splitAtCommands(message).at(-1)?.isCommand === true;
 const punctuate = (message, mark) => advised_command_endsWithCommand(message) ? message : `${message}${mark}`;
 const editProse = (message, edit) => splitAtCommands(message)
-    .map(({ text, isCommand }) => (isCommand ? text : edit(text)))
-    .join('');
+	.map(({ text, isCommand }) => (isCommand ? text : edit(text)))
+	.join('');
 const maskMessage = (message, mask) => {
-    const masked = mask(message);
-    if (masked !== message)
-        for (const command of commandsIn(message))
-            remember(mask(command));
-    return masked;
+	const masked = mask(message);
+	if (masked !== message)
+		for (const command of commandsIn(message))
+			remember(mask(command));
+	return masked;
 };
 
 ;// CONCATENATED MODULE: ./src/failure.ts
 
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
 const errorChain = (error) => error instanceof Error
-    ? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
-    : [];
+	? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
+	: [];
 const RUN_AGAIN = 'run again: the next run continues from here';
 const RESUME = { next: RUN_AGAIN, nextRun: {}, fixFirst: '' };
 const RETRY = { next: 'run again', nextRun: {}, fixFirst: '' };
 const andThen = (first, second) => `${first}${endsWithCommand(first) ? ';' : ','} then ${second}`;
 const retryAfter = (fix) => ({
-    next: andThen(fix, 'run again'),
-    nextRun: {},
-    fixFirst: fix,
+	next: andThen(fix, 'run again'),
+	nextRun: {},
+	fixFirst: fix,
 });
 const retryWithOtherInputs = (change) => ({ ...retryAfter(change), nextRun: null });
 const runOf = (operation, inputs) => ({
-    set: { operation, ...inputs },
+	set: { operation, ...inputs },
 });
 const stepIn = ({ next, nextRun, fixFirst }) => next === undefined ? undefined : { next, nextRun, fixFirst };
 const joinSteps = (steps) => ({
-    next: [...new Set(steps.map(({ next }) => next))].join('; '),
-    nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
+	next: [...new Set(steps.map(({ next }) => next))].join('; '),
+	nextRun: steps.find(({ nextRun }) => nextRun !== undefined)?.nextRun,
 });
 const replaceFacts = (facts, more = {}) => ({
-    ...facts,
-    ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
-    ...('what' in more && { whatInParts: undefined }),
-    ...more,
+	...facts,
+	...('next' in more && { nextRun: undefined, fixFirst: undefined }),
+	...('what' in more && { whatInParts: undefined }),
+	...more,
 });
 class failure_Failure extends Error {
-    facts;
-    constructor(facts) {
-        super(failureText(facts), facts.cause === undefined ? undefined : { cause: facts.cause });
-        this.name = 'Failure';
-        this.facts = facts;
-    }
-    withFacts(more) {
-        return new failure_Failure(replaceFacts(this.facts, more));
-    }
-    withState(state) {
-        return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
-    }
+	facts;
+	constructor(facts) {
+		super(failureText(facts), facts.cause === undefined ? undefined : { cause: facts.cause });
+		this.name = 'Failure';
+		this.facts = facts;
+	}
+	withFacts(more) {
+		return new failure_Failure(replaceFacts(this.facts, more));
+	}
+	withState(state) {
+		return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
+	}
 }
 class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {
 }
 const kindsOf = (causes) => [
-    ...new Set(causes.map(({ kind }) => kind)),
+	...new Set(causes.map(({ kind }) => kind)),
 ];
 const kindsAndAdviceOf = (findings) => {
-    const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
-    return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
+	const runs = new Map(findings.flatMap(({ advice }) => (advice ? [[JSON.stringify(advice), advice]] : [])));
+	return { kinds: kindsOf(findings), ...(runs.size > 0 && { advice: [...runs.values()] }) };
 };
 const listOfProblems = (items) => {
-    const entries = items.map(({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }]);
-    return { each: entries.map(([text]) => text), problems: new Map(entries) };
+	const entries = items.map(({ where, what }) => [`${where}: ${what}`, { where, what: withoutStop(what) }]);
+	return { each: entries.map(([text]) => text), problems: new Map(entries) };
 };
 const failure_errorSentence = (error) => error instanceof Error ? error.message : `unexpected failure: ${String(error)}`;
 const withoutStop = (sentence) => endsWithCommand(sentence) ? sentence : sentence.replace(/\.$/, '');
 const failure_errorClause = (error) => {
-    if (!(error instanceof failure_Failure))
-        return withoutStop(failure_errorSentence(error));
-    const { what, why } = error.facts;
-    return `${what}${why ? `: ${why}` : ''}`;
+	if (!(error instanceof failure_Failure))
+		return withoutStop(failure_errorSentence(error));
+	const { what, why } = error.facts;
+	return `${what}${why ? `: ${why}` : ''}`;
 };
 const failureFacts = (error) => {
-    if (!(error instanceof failure_Failure))
-        return { what: withoutStop(failure_errorSentence(error)) };
-    const { what, where, why, state, next, each, kinds, advice, member } = error.facts;
-    return { what, where, why, state, next, each, kinds, advice, member };
+	if (!(error instanceof failure_Failure))
+		return { what: withoutStop(failure_errorSentence(error)) };
+	const { what, where, why, state, next, each, kinds, advice, member } = error.facts;
+	return { what, where, why, state, next, each, kinds, advice, member };
 };
 const failureTitle = ({ what, where }) => where && !what.startsWith(`${where} `) ? `${where}: ${what}` : what;
 const failureHead = ({ what, where, why, state }) => `${failureTitle({ what, where })}${why ? `: ${why}` : ''}${state ? `; ${state}` : ''}`;
 const failureItems = ({ each = [] }) => each.map((text) => text.replaceAll('\n', '\n  '));
 const failureLines = (failure) => {
-    const items = failureItems(failure);
-    const { next } = failure;
-    const sentence = `${failureHead(failure)}${next ? `; ${next}` : ''}`;
-    return [
-        punctuate(sentence, items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'),
-        ...items.map((text) => `- ${text}`),
-    ];
+	const items = failureItems(failure);
+	const { next } = failure;
+	const sentence = `${failureHead(failure)}${next ? `; ${next}` : ''}`;
+	return [
+		punctuate(sentence, items.length > 0 ? ':' : sentence.endsWith('?') ? '' : '.'),
+		...items.map((text) => `- ${text}`),
+	];
 };
 const failureText = (failure) => failureLines(failure).join('\n');
 
@@ -3265,23 +3265,23 @@ var promises_namespaceObject = require("node:fs/promises");
 ;// CONCATENATED MODULE: ./src/ci/run-url.ts
 
 const githubRunUrl = (env, giteaVersion) => {
-    const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
-    if (!server || !repository || !id)
-        return '';
-    const run = runInUrl(env, giteaVersion);
-    // The list of runs is better than a link that may open another run.
-    return `${withoutTail(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
+	const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository, GITHUB_RUN_ID: id } = env;
+	if (!server || !repository || !id)
+		return '';
+	const run = runInUrl(env, giteaVersion);
+	// The list of runs is better than a link that may open another run.
+	return `${withoutTail(server, /\//)}/${repository}/actions${run ? `/runs/${run}` : ''}`;
 };
 const runInUrl = (env, giteaVersion = '') => {
-    const { GITHUB_RUN_ID: id, GITHUB_RUN_NUMBER: number } = env;
-    if (env['FORGEJO_ACTIONS'] === 'true')
-        return number;
-    if (env['GITEA_ACTIONS'] !== 'true' || id === number)
-        return id;
-    const [, major, minor] = /^(\d+)\.(\d+)\./.exec(giteaVersion) ?? [];
-    if (major === undefined)
-        return undefined;
-    return major === '1' && Number(minor) < 26 ? number : id;
+	const { GITHUB_RUN_ID: id, GITHUB_RUN_NUMBER: number } = env;
+	if (env['FORGEJO_ACTIONS'] === 'true')
+		return number;
+	if (env['GITEA_ACTIONS'] !== 'true' || id === number)
+		return id;
+	const [, major, minor] = /^(\d+)\.(\d+)\./.exec(giteaVersion) ?? [];
+	if (major === undefined)
+		return undefined;
+	return major === '1' && Number(minor) < 26 ? number : id;
 };
 
 ;// CONCATENATED MODULE: external "node:stream/consumers"
@@ -3291,42 +3291,42 @@ var external_node_net_namespaceObject = require("node:net");
 ;// CONCATENATED MODULE: ./src/runner/proxy.ts
 
 const proxy_withProxyVariables = (url, start) => {
-    const { env } = process;
-    const [proxy, exceptions] = [proxyVariableFor(url), variableInUse('no_proxy')];
-    const original = Object.fromEntries([proxy, exceptions].flatMap((name) => (name ? [[name, env[name]]] : [])));
-    if (proxy && !env[proxy].includes('://'))
-        env[proxy] = `http://${env[proxy]}`;
-    if (exceptions && isInAnyRange(url.hostname, env[exceptions]))
-        env[exceptions] += `,${url.hostname}`;
-    try {
-        return start();
-    }
-    finally {
-        Object.assign(env, original);
-    }
+	const { env } = process;
+	const [proxy, exceptions] = [proxyVariableFor(url), variableInUse('no_proxy')];
+	const original = Object.fromEntries([proxy, exceptions].flatMap((name) => (name ? [[name, env[name]]] : [])));
+	if (proxy && !env[proxy].includes('://'))
+		env[proxy] = `http://${env[proxy]}`;
+	if (exceptions && isInAnyRange(url.hostname, env[exceptions]))
+		env[exceptions] += `,${url.hostname}`;
+	try {
+		return start();
+	}
+	finally {
+		Object.assign(env, original);
+	}
 };
 const proxy_proxyFor = async (url) => {
-    const { getProxyUrl } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
-    const href = proxy_withProxyVariables(url, () => getProxyUrl(url.href));
-    if (href === '')
-        return undefined;
-    const { host, protocol } = new URL(href);
-    return {
-        name: `the proxy ${host} (${proxyVariableFor(url)})`,
-        isHttp: ['http:', 'https:'].includes(protocol),
-    };
+	const { getProxyUrl } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
+	const href = proxy_withProxyVariables(url, () => getProxyUrl(url.href));
+	if (href === '')
+		return undefined;
+	const { host, protocol } = new URL(href);
+	return {
+		name: `the proxy ${host} (${proxyVariableFor(url)})`,
+		isHttp: ['http:', 'https:'].includes(protocol),
+	};
 };
 const proxyVariableFor = ({ protocol }) => variableInUse(`${protocol.slice(0, -1)}_proxy`);
 const variableInUse = (name) => [name, name.toUpperCase()].find((spelling) => process.env[spelling]);
 const isInAnyRange = (hostname, list) => {
-    const ranges = new external_node_net_namespaceObject.BlockList();
-    for (const item of list.split(',')) {
-        const [, base = '', bits] = /^([^/]+)\/(\d{1,3})$/.exec(item.trim()) ?? [];
-        if ((0,external_node_net_namespaceObject.isIP)(base) !== 0 && Number(bits) <= ((0,external_node_net_namespaceObject.isIP)(base) === 4 ? 32 : 128))
-            ranges.addSubnet(base, Number(bits), familyOf(base));
-    }
-    const address = hostname.replace(/^\[|\]$/g, '');
-    return (0,external_node_net_namespaceObject.isIP)(address) !== 0 && ranges.check(address, familyOf(address));
+	const ranges = new external_node_net_namespaceObject.BlockList();
+	for (const item of list.split(',')) {
+		const [, base = '', bits] = /^([^/]+)\/(\d{1,3})$/.exec(item.trim()) ?? [];
+		if ((0,external_node_net_namespaceObject.isIP)(base) !== 0 && Number(bits) <= ((0,external_node_net_namespaceObject.isIP)(base) === 4 ? 32 : 128))
+			ranges.addSubnet(base, Number(bits), familyOf(base));
+	}
+	const address = hostname.replace(/^\[|\]$/g, '');
+	return (0,external_node_net_namespaceObject.isIP)(address) !== 0 && ranges.check(address, familyOf(address));
 };
 const familyOf = (address) => ((0,external_node_net_namespaceObject.isIP)(address) === 4 ? 'ipv4' : 'ipv6');
 
@@ -3334,85 +3334,85 @@ const familyOf = (address) => ((0,external_node_net_namespaceObject.isIP)(addres
 var external_node_timers_promises_namespaceObject = require("node:timers/promises");
 ;// CONCATENATED MODULE: ./src/time/format.ts
 const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
-    ? formatMegabytes(bytes)
-    : `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
+	? formatMegabytes(bytes)
+	: `${(bytes / 1e6).toFixed(1)} of ${formatMegabytes(total)} (${Math.floor((100 * bytes) / total)} %)`;
 const formatMegabytes = (bytes) => `${(bytes / 1e6).toFixed(1)} MB`;
 const fileTimestamp = (at) => at.toISOString().replace(/[-:]|\.\d+/g, '');
 const sumOfUnits = (text, worth) => {
-    if (text === '')
-        return undefined;
-    // The sticky flag makes each part begin where the previous one ended.
-    const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
-    let total = 0;
-    while (part.lastIndex < text.length) {
-        const [, number, unit = ''] = part.exec(text) ?? [];
-        if (number === undefined || !Object.hasOwn(worth, unit))
-            return undefined;
-        total += Number(number) * (worth[unit] ?? 0);
-    }
-    return total;
+	if (text === '')
+		return undefined;
+	// The sticky flag makes each part begin where the previous one ended.
+	const part = /(\d+(?:\.\d+)?)([a-z\u00b5\u03bc]{1,2})(?=\d|$)/y;
+	let total = 0;
+	while (part.lastIndex < text.length) {
+		const [, number, unit = ''] = part.exec(text) ?? [];
+		if (number === undefined || !Object.hasOwn(worth, unit))
+			return undefined;
+		total += Number(number) * (worth[unit] ?? 0);
+	}
+	return total;
 };
 const UNIT_MS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 const parseDuration = (text) => sumOfUnits(text, UNIT_MS);
 const formatDuration = (ms) => {
-    if (Math.round(ms) < 1000)
-        return `${Math.round(ms)} ms`;
-    if (Math.round(ms / 100) < 600)
-        return `${(ms / 1000).toFixed(1)} s`;
-    const seconds = Math.round(ms / 1000);
-    return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
+	if (Math.round(ms) < 1000)
+		return `${Math.round(ms)} ms`;
+	if (Math.round(ms / 100) < 600)
+		return `${(ms / 1000).toFixed(1)} s`;
+	const seconds = Math.round(ms / 1000);
+	return `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 };
 const formatTimestamp = (date) => date.toISOString().replace(/\.\d+Z$/, 'Z');
 const formatTimeOfDay = (date) => `${date.toISOString().slice(11, 19)} UTC`;
 const formatAge = (ms) => {
-    const parts = [
-        [ms / UNIT_MS.d, 'd'],
-        [(ms / UNIT_MS.h) % 24, 'h'],
-        [(ms / UNIT_MS.m) % 60, 'min'],
-        [(ms / UNIT_MS.s) % 60, 's'],
-    ];
-    const first = parts.findIndex(([number]) => number >= 1);
-    const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1);
-    return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s';
+	const parts = [
+		[ms / UNIT_MS.d, 'd'],
+		[(ms / UNIT_MS.h) % 24, 'h'],
+		[(ms / UNIT_MS.m) % 60, 'min'],
+		[(ms / UNIT_MS.s) % 60, 's'],
+	];
+	const first = parts.findIndex(([number]) => number >= 1);
+	const shown = parts.slice(first, first + 2).filter(([number]) => number >= 1);
+	return shown.map(([number, unit]) => `${Math.floor(number)} ${unit}`).join(' ') || '0 s';
 };
 
 ;// CONCATENATED MODULE: ./src/time/abort.ts
 
 
 const pause = async (ms, signal) => {
-    try {
-        await (0,external_node_timers_promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
-    }
-    catch (error) {
-        // Node's AbortError hides the reason, which is the sentence people need.
-        signal?.throwIfAborted();
-        throw error;
-    }
+	try {
+		await (0,external_node_timers_promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
+	}
+	catch (error) {
+		// Node's AbortError hides the reason, which is the sentence people need.
+		signal?.throwIfAborted();
+		throw error;
+	}
 };
 const untilAborted = (work, signal) => new Promise((resolve, reject) => {
-    if (!signal)
-        return void work.then(resolve, reject);
-    const abort = () => reject(signal.reason);
-    if (signal.aborted)
-        abort();
-    else
-        signal.addEventListener('abort', abort, { once: true });
-    work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+	if (!signal)
+		return void work.then(resolve, reject);
+	const abort = () => reject(signal.reason);
+	if (signal.aborted)
+		abort();
+	else
+		signal.addEventListener('abort', abort, { once: true });
+	work.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
 });
 const mustHurry = ({ aborted, reason }) => aborted && reason?.isPatient !== true;
 const describeAbort = ({ reason }) => reason?.isOwnDecision ? 'the run stopped' : 'the run was cancelled';
 const waitAtMost = async (work, ms) => {
-    let timer;
-    const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
-    await Promise.race([work, late]).finally(() => clearTimeout(timer));
+	let timer;
+	const late = new Promise((resolve) => (timer = setTimeout(resolve, ms)));
+	await Promise.race([work, late]).finally(() => clearTimeout(timer));
 };
 const rejectIfLate = async (work, ms) => {
-    let timer;
-    const late = new Promise((_, reject) => {
-        timer = setTimeout(() => reject(new Error(`no answer within ${formatDuration(ms)}`)), ms);
-        timer.unref();
-    });
-    return Promise.race([work, late]).finally(() => clearTimeout(timer));
+	let timer;
+	const late = new Promise((_, reject) => {
+		timer = setTimeout(() => reject(new Error(`no answer within ${formatDuration(ms)}`)), ms);
+		timer.unref();
+	});
+	return Promise.race([work, late]).finally(() => clearTimeout(timer));
 };
 const undefinedIfLate = (work, ms) => Promise.race([work, sleep(ms, undefined, { ref: false })]);
 
@@ -3432,173 +3432,173 @@ const ATTEMPTS = 3;
 const FIRST_BACKOFF_MS = 1000;
 const MAX_WAIT_MS = 60_000;
 class ApiFailure extends failure_Failure {
-    status;
-    retryAfterMs;
-    constructor(why, 
-    status = 0, 
-    retryAfterMs) {
-        super({ what: 'an API request failed', why });
-        this.status = status;
-        this.retryAfterMs = retryAfterMs;
-    }
-    get isDenied() {
-        return this.retryAfterMs === undefined && [403, 404, 410].includes(this.status);
-    }
+	status;
+	retryAfterMs;
+	constructor(why, 
+	status = 0, 
+	retryAfterMs) {
+		super({ what: 'an API request failed', why });
+		this.status = status;
+		this.retryAfterMs = retryAfterMs;
+	}
+	get isDenied() {
+		return this.retryAfterMs === undefined && [403, 404, 410].includes(this.status);
+	}
 }
 const openApi = (settings) => {
-    const base = new URL(`${withoutTail(settings.url, /\//)}/`);
-    const isGitea = base.pathname.endsWith('/api/v1/');
-    const call = async (method, path, body) => {
-        const url = new URL(path, base);
-        const label = `${method} ${url.origin}${url.pathname}`;
-        const reply = await sendWithinServer(settings, method, url, body).catch((error) => {
-            settings.signal?.throwIfAborted();
-            throw new ApiFailure(`${label}: ${visibleLine(failure_errorSentence(error))}`, 0, 0);
-        });
-        return { data: parseReply(label, reply), link: String(reply.headers['link'] ?? '') };
-    };
-    return {
-        isGitea,
-        request: async (method, path, body) => (await call(method, path, body)).data,
-        list: async (path, query = {}) => {
-            const items = new Map();
-            for (let page = 1; page <= MAX_PAGES; page++) {
-                const paging = { [isGitea ? 'limit' : 'per_page']: String(PAGE_SIZE), page: String(page) };
-                const search = new URLSearchParams({ ...query, ...paging }).toString();
-                // Gitea has null for some empty lists.
-                const { data, link } = await call('GET', `${path}?${search}`);
-                if (data !== null && !Array.isArray(data))
-                    throw new ApiFailure(`${path} is not a list`);
-                const known = items.size;
-                for (const item of (data ?? []))
-                    items.set(item.id, item);
-                // Some of Gitea's lists have no Link header, and others ignore the page number.
-                if (isGitea ? items.size === known : !link.includes('rel="next"'))
-                    return [...items.values()];
-            }
-            throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
-        },
-    };
+	const base = new URL(`${withoutTail(settings.url, /\//)}/`);
+	const isGitea = base.pathname.endsWith('/api/v1/');
+	const call = async (method, path, body) => {
+		const url = new URL(path, base);
+		const label = `${method} ${url.origin}${url.pathname}`;
+		const reply = await sendWithinServer(settings, method, url, body).catch((error) => {
+			settings.signal?.throwIfAborted();
+			throw new ApiFailure(`${label}: ${visibleLine(failure_errorSentence(error))}`, 0, 0);
+		});
+		return { data: parseReply(label, reply), link: String(reply.headers['link'] ?? '') };
+	};
+	return {
+		isGitea,
+		request: async (method, path, body) => (await call(method, path, body)).data,
+		list: async (path, query = {}) => {
+			const items = new Map();
+			for (let page = 1; page <= MAX_PAGES; page++) {
+				const paging = { [isGitea ? 'limit' : 'per_page']: String(PAGE_SIZE), page: String(page) };
+				const search = new URLSearchParams({ ...query, ...paging }).toString();
+				// Gitea has null for some empty lists.
+				const { data, link } = await call('GET', `${path}?${search}`);
+				if (data !== null && !Array.isArray(data))
+					throw new ApiFailure(`${path} is not a list`);
+				const known = items.size;
+				for (const item of (data ?? []))
+					items.set(item.id, item);
+				// Some of Gitea's lists have no Link header, and others ignore the page number.
+				if (isGitea ? items.size === known : !link.includes('rel="next"'))
+					return [...items.values()];
+			}
+			throw new ApiFailure(`${path} has more than ${MAX_PAGES} pages`);
+		},
+	};
 };
 const sendWithinServer = async ({ token, signal }, method, first, body) => {
-    const client = new lib.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
-    const headers = {
-        accept: 'application/vnd.github+json',
-        authorization: `Bearer ${token}`,
-        ...(body && { 'content-type': 'application/json' }),
-    };
-    const send = async (url) => {
-        const response = await proxy_withProxyVariables(url, () => client.request(method, url.href, body ? JSON.stringify(body) : null, headers));
-        const { statusCode: status = 0, headers: received } = response.message;
-        return { status, headers: received, text: await (0,consumers_namespaceObject.text)(response.message) };
-    };
-    for (let [url, redirects] = [first, 0];; redirects++) {
-        const reply = await untilAborted(rejectIfLate(send(url), TIMEOUT_MS), signal);
-        const { location } = reply.headers;
-        if (![301, 302, 307, 308].includes(reply.status) || !location || redirects === MAX_REDIRECTS)
-            return reply;
-        url = new URL(location, url);
-        if (url.origin !== first.origin)
-            return reply;
-    }
+	const client = new lib.HttpClient('etcd-deploy', [], { allowRedirects: false, socketTimeout: 2 * TIMEOUT_MS });
+	const headers = {
+		accept: 'application/vnd.github+json',
+		authorization: `Bearer ${token}`,
+		...(body && { 'content-type': 'application/json' }),
+	};
+	const send = async (url) => {
+		const response = await proxy_withProxyVariables(url, () => client.request(method, url.href, body ? JSON.stringify(body) : null, headers));
+		const { statusCode: status = 0, headers: received } = response.message;
+		return { status, headers: received, text: await (0,consumers_namespaceObject.text)(response.message) };
+	};
+	for (let [url, redirects] = [first, 0];; redirects++) {
+		const reply = await untilAborted(rejectIfLate(send(url), TIMEOUT_MS), signal);
+		const { location } = reply.headers;
+		if (![301, 302, 307, 308].includes(reply.status) || !location || redirects === MAX_REDIRECTS)
+			return reply;
+		url = new URL(location, url);
+		if (url.origin !== first.origin)
+			return reply;
+	}
 };
 const parseReply = (label, reply) => {
-    const { status, text } = reply;
-    const answered = `${label} returned ${status}`;
-    if (status >= 400) {
-        const { message } = jsonFields(text);
-        const detail = typeof message === 'string' && message !== '' ? ` (${visibleLine(message)})` : '';
-        const waitMs = rateLimitWaitMs(reply);
-        if (waitMs === undefined)
-            throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
-        throw new ApiFailure(`${answered}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs);
-    }
-    if (status >= 300)
-        throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
-    try {
-        return JSON.parse(text);
-    }
-    catch {
-        throw new ApiFailure(`${answered} without JSON`, status);
-    }
+	const { status, text } = reply;
+	const answered = `${label} returned ${status}`;
+	if (status >= 400) {
+		const { message } = jsonFields(text);
+		const detail = typeof message === 'string' && message !== '' ? ` (${visibleLine(message)})` : '';
+		const waitMs = rateLimitWaitMs(reply);
+		if (waitMs === undefined)
+			throw new ApiFailure(answered + detail, status, status >= 500 ? 0 : undefined);
+		throw new ApiFailure(`${answered}: the rate limit ends in ${formatDuration(waitMs)}`, status, waitMs);
+	}
+	if (status >= 300)
+		throw new ApiFailure(`${answered}, a redirect to another server or in a loop`, status);
+	try {
+		return JSON.parse(text);
+	}
+	catch {
+		throw new ApiFailure(`${answered} without JSON`, status);
+	}
 };
 const rateLimitWaitMs = ({ status, headers, text }) => {
-    if (status !== 403 && status !== 429)
-        return undefined;
-    const after = Number(headers['retry-after']);
-    if (after >= 0)
-        return after * 1000;
-    const reset = Number(headers['x-ratelimit-reset']);
-    if (headers['x-ratelimit-remaining'] === '0' && reset > 0)
-        return Math.max(0, reset * 1000 - Date.now());
-    return status === 429 || /rate limit/i.test(text) ? MAX_WAIT_MS : undefined;
+	if (status !== 403 && status !== 429)
+		return undefined;
+	const after = Number(headers['retry-after']);
+	if (after >= 0)
+		return after * 1000;
+	const reset = Number(headers['x-ratelimit-reset']);
+	if (headers['x-ratelimit-remaining'] === '0' && reset > 0)
+		return Math.max(0, reset * 1000 - Date.now());
+	return status === 429 || /rate limit/i.test(text) ? MAX_WAIT_MS : undefined;
 };
 const withRetries = async (work, { log, signal }) => {
-    for (let attempt = 1;; attempt++) {
-        try {
-            return await work();
-        }
-        catch (error) {
-            if (!(error instanceof ApiFailure) || attempt === ATTEMPTS)
-                throw error;
-            if (error.retryAfterMs === undefined || error.retryAfterMs > MAX_WAIT_MS)
-                throw error;
-            const waitMs = Math.max(error.retryAfterMs, FIRST_BACKOFF_MS * 2 ** (attempt - 1));
-            log(`${error.facts.why}. Retrying in ${formatDuration(waitMs)}.`);
-            await pause(waitMs, signal);
-        }
-    }
+	for (let attempt = 1;; attempt++) {
+		try {
+			return await work();
+		}
+		catch (error) {
+			if (!(error instanceof ApiFailure) || attempt === ATTEMPTS)
+				throw error;
+			if (error.retryAfterMs === undefined || error.retryAfterMs > MAX_WAIT_MS)
+				throw error;
+			const waitMs = Math.max(error.retryAfterMs, FIRST_BACKOFF_MS * 2 ** (attempt - 1));
+			log(`${error.facts.why}. Retrying in ${formatDuration(waitMs)}.`);
+			await pause(waitMs, signal);
+		}
+	}
 };
 const unlessDenied = (request) => request.catch((error) => {
-    if (error instanceof ApiFailure && error.isDenied)
-        return undefined;
-    throw error;
+	if (error instanceof ApiFailure && error.isDenied)
+		return undefined;
+	throw error;
 });
 const explainApiError = (error, permissions) => {
-    const why = (error instanceof ApiFailure && error.facts.why) || failure_errorSentence(error).replace(/\.$/, '');
-    if (!(error instanceof ApiFailure))
-        return { why, next: "check the runner's GITHUB_ variables" };
-    if (error.status === 401)
-        return { why, next: 'check that github-token is valid for this server' };
-    if (error.status === 410)
-        return { why, next: "enable issues in the repository's settings" };
-    if (error.isDenied)
-        return { why, next: `add ${permissions} to the job's permissions` };
-    if (error.status < 400)
-        return {
-            why,
-            next: 'check that the runner reaches GITHUB_API_URL; set HTTPS_PROXY for a proxy, and NODE_EXTRA_CA_CERTS for a private CA',
-        };
-    const isTemporary = error.retryAfterMs !== undefined;
-    return {
-        why,
-        next: isTemporary ? 'run the workflow again later' : 'fix the problem that the server reports',
-    };
+	const why = (error instanceof ApiFailure && error.facts.why) || failure_errorSentence(error).replace(/\.$/, '');
+	if (!(error instanceof ApiFailure))
+		return { why, next: "check the runner's GITHUB_ variables" };
+	if (error.status === 401)
+		return { why, next: 'check that github-token is valid for this server' };
+	if (error.status === 410)
+		return { why, next: "enable issues in the repository's settings" };
+	if (error.isDenied)
+		return { why, next: `add ${permissions} to the job's permissions` };
+	if (error.status < 400)
+		return {
+			why,
+			next: 'check that the runner reaches GITHUB_API_URL; set HTTPS_PROXY for a proxy, and NODE_EXTRA_CA_CERTS for a private CA',
+		};
+	const isTemporary = error.retryAfterMs !== undefined;
+	return {
+		why,
+		next: isTemporary ? 'run the workflow again later' : 'fix the problem that the server reports',
+	};
 };
 
 ;// CONCATENATED MODULE: ./src/forge/repository.ts
 
 const requireVariable = (env, name) => {
-    const value = env[name];
-    if (!value)
-        throw new Error(`the runner did not set ${name}`);
-    return value;
+	const value = env[name];
+	if (!value)
+		throw new Error(`the runner did not set ${name}`);
+	return value;
 };
 const openRepository = async ({ env, token, signal }) => {
-    const url = requireVariable(env, 'GITHUB_API_URL');
-    const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
-    const api = openApi({ url, token, signal });
-    return { api, path, login: await ownLogin(api, url, env) };
+	const url = requireVariable(env, 'GITHUB_API_URL');
+	const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
+	const api = openApi({ url, token, signal });
+	return { api, path, login: await ownLogin(api, url, env) };
 };
 const ownLogin = async (api, url, env) => {
-    const user = await unlessDenied(api.request('GET', 'user'));
-    if (user !== undefined)
-        return user.login;
-    if (api.isGitea)
-        return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
-    const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
-    const reply = await unlessDenied(api.request('POST', graphql, { query: '{ viewer { login } }' }));
-    return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
+	const user = await unlessDenied(api.request('GET', 'user'));
+	if (user !== undefined)
+		return user.login;
+	if (api.isGitea)
+		return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
+	const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
+	const reply = await unlessDenied(api.request('POST', graphql, { query: '{ viewer { login } }' }));
+	return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
 };
 const markerOf = (subject) => `<!-- etcd ${subject}:`;
 const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))));
@@ -3607,12 +3607,12 @@ const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) =
 
 const planMarker = (subject, { commit, digest }) => `${markerOf(subject)} ${commit} ${digest} -->`;
 const parsePlanMarker = (body) => {
-    const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
-    return commit === undefined ? undefined : { commit, digest };
+	const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
+	return commit === undefined ? undefined : { commit, digest };
 };
 const findPlanComment = async (repository, pull, subjects) => {
-    const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
-    return ownPosts(repository, comments, subjects).at(-1);
+	const comments = await repository.api.list(`${repository.path}/issues/${pull}/comments`);
+	return ownPosts(repository, comments, subjects).at(-1);
 };
 
 ;// CONCATENATED MODULE: ./src/forge/notify.ts
@@ -3624,93 +3624,93 @@ const findPlanComment = async (repository, pull, subjects) => {
 
 
 const KINDS = {
-    comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
-    issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
+	comment: { what: 'The plan comment could not be posted', permissions: '"pull-requests: write"' },
+	issue: { what: 'The issue could not be opened, updated or closed', permissions: '"issues: write"' },
 };
 const notify = async (notification, access) => {
-    const { ci, signal } = access;
-    const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
-    try {
-        await withRetries(send, { log: (line) => ci.info(line), signal });
-    }
-    catch (error) {
-        if (signal?.aborted)
-            return false;
-        const { what, permissions } = KINDS[notification.kind];
-        const { why, next } = explainApiError(error, permissions);
-        ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
-    }
-    return true;
+	const { ci, signal } = access;
+	const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
+	try {
+		await withRetries(send, { log: (line) => ci.info(line), signal });
+	}
+	catch (error) {
+		if (signal?.aborted)
+			return false;
+		const { what, permissions } = KINDS[notification.kind];
+		const { why, next } = explainApiError(error, permissions);
+		ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
+	}
+	return true;
 };
 const runUrl = async ({ api }, env) => {
-    const server = api.isGitea
-        ? await unlessDenied(api.request('GET', 'version'))
-        : undefined;
-    return githubRunUrl(env, server?.version);
+	const server = api.isGitea
+		? await unlessDenied(api.request('GET', 'version'))
+		: undefined;
+	return githubRunUrl(env, server?.version);
 };
 const pullRequestOfEvent = async (env) => {
-    const event = jsonFields(await (0,promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
-    const { number, head } = (event['pull_request'] ?? {});
-    return number && head?.sha ? { number, commit: head.sha } : undefined;
+	const event = jsonFields(await (0,promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
+	const { number, head } = (event['pull_request'] ?? {});
+	return number && head?.sha ? { number, commit: head.sha } : undefined;
 };
 const updateComment = async (notification, access) => {
-    const { cluster, subjects, digest, markdown } = notification;
-    const { ci, env } = access;
-    const pull = await pullRequestOfEvent(env);
-    if (pull === undefined)
-        return ci.warning('No plan comment was posted, because no pull request started this run.');
-    const repository = await openRepository(access);
-    const { api, path } = repository;
-    const body = [
-        planMarker(subjects[0], { commit: pull.commit, digest }),
-        `Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
-        markdown,
-    ].join('\n\n');
-    const existing = await findPlanComment(repository, pull.number, subjects);
-    const comment = existing
-        ? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
-        : await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
-    ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
+	const { cluster, subjects, digest, markdown } = notification;
+	const { ci, env } = access;
+	const pull = await pullRequestOfEvent(env);
+	if (pull === undefined)
+		return ci.warning('No plan comment was posted, because no pull request started this run.');
+	const repository = await openRepository(access);
+	const { api, path } = repository;
+	const body = [
+		planMarker(subjects[0], { commit: pull.commit, digest }),
+		`Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
+		markdown,
+	].join('\n\n');
+	const existing = await findPlanComment(repository, pull.number, subjects);
+	const comment = existing
+		? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
+		: await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
+	ci.info(`${existing ? 'Updated' : 'Posted'} the plan comment: ${comment.html_url}`);
 };
 const findOpenIssues = async (repository, subjects) => {
-    const { api, path, login } = repository;
-    // Gitea cannot filter by the account of its workflows.
-    const filter = api.isGitea ? { type: 'issues' } : { creator: login };
-    const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
-    return ownPosts(repository, open, subjects).filter((issue) => !issue.pull_request);
+	const { api, path, login } = repository;
+	// Gitea cannot filter by the account of its workflows.
+	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
+	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
+	return ownPosts(repository, open, subjects).filter((issue) => !issue.pull_request);
 };
 const updateIssue = async ({ subjects, problem }, access) => {
-    const { ci, env } = access;
-    const repository = await openRepository(access);
-    const { api, path } = repository;
-    const commentAndEdit = async ({ number }, body, edit) => {
-        await api.request('POST', `${path}/issues/${number}/comments`, { body });
-        await api.request('PATCH', `${path}/issues/${number}`, edit);
-    };
-    const issues = await findOpenIssues(repository, subjects);
-    if (problem === undefined) {
-        for (const issue of issues) {
-            const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
-            await commentAndEdit(issue, recovered, { state: 'closed' });
-            ci.info(`Closed the issue: ${issue.html_url}`);
-        }
-        return;
-    }
-    const marker = `${markerOf(subjects[0])} ${problem.fingerprint} -->`;
-    const oldest = issues.at(-1);
-    if (oldest?.body?.startsWith(marker))
-        return ci.info(`The issue already reports this: ${oldest.html_url}`);
-    const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
-    const body = [marker, lead, problem.markdown].join('\n\n');
-    if (oldest) {
-        await commentAndEdit(oldest, body, { body });
-        return ci.info(`Updated the issue: ${oldest.html_url}`);
-    }
-    const issue = await api.request('POST', `${path}/issues`, {
-        title: `etcd ${subjects[0]} failed`,
-        body,
-    });
-    ci.info(`Opened an issue: ${issue.html_url}`);
+	const { ci, env } = access;
+	const repository = await openRepository(access);
+	const { api, path } = repository;
+	const commentAndEdit = async ({ number }, body, edit) => {
+		await api.request('POST', `${path}/issues/${number}/comments`, { body });
+		await api.request('PATCH', `${path}/issues/${number}`, edit);
+	};
+	const issues = await findOpenIssues(repository, subjects);
+	if (problem === undefined) {
+		for (const issue of issues) {
+			const recovered = `Recovered: [this run](${await runUrl(repository, env)}) passed.`;
+			await commentAndEdit(issue, recovered, { state: 'closed' });
+			ci.info(`Closed the issue: ${issue.html_url}`);
+		}
+		return;
+	}
+	const marker = `${markerOf(subjects[0])} ${problem.fingerprint} -->`;
+	const oldest = issues.at(-1);
+	if (oldest?.body?.startsWith(marker))
+		return ci.info(`The issue already reports this: ${oldest.html_url}`);
+	const lead = `[This run](${await runUrl(repository, env)}) failed, and its log has the full output:`;
+	const body = [marker, lead, problem.markdown].join('\n\n');
+	if (oldest) {
+		await commentAndEdit(oldest, body, { body });
+		return ci.info(`Updated the issue: ${oldest.html_url}`);
+	}
+	const issue = await api.request('POST', `${path}/issues`, {
+		title: `etcd ${subjects[0]} failed`,
+		body,
+	});
+	ci.info(`Opened an issue: ${issue.html_url}`);
 };
 
 ;// CONCATENATED MODULE: external "node:os"
@@ -3725,113 +3725,113 @@ var external_node_fs_namespaceObject = require("node:fs");
 
 
 const SHELL = {
-    quote: (value) => (/^[\w.:/@%+,-]*$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`),
-    maxBytes: Infinity,
-    maxLines: Infinity,
+	quote: (value) => (/^[\w.:/@%+,-]*$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`),
+	maxBytes: Infinity,
+	maxLines: Infinity,
 };
 const GITLAB = {
-    quote: (value) => value.split('$').join('$$'),
-    maxBytes: 5 * 1024,
-    maxLines: 20,
+	quote: (value) => value.split('$').join('$$'),
+	maxBytes: 5 * 1024,
+	maxLines: 20,
 };
 const PREFIX = 'ETCD_DEPLOY_OUTPUT_';
 const LISTS = (/* unused pure expression or super */ null && (['snapshots', 'findings', 'remaining']));
 const formatDotenv = (outputs, { quote, maxBytes, maxLines }) => {
-    const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
-    // Lines that say nothing must not take the place, or the bytes, of a value.
-    const blank = [...outputs].filter(([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)));
-    for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
-        lines.delete(name);
-    const leftOut = [];
-    // `findings` goes first, so that it never displaces an output that older pipelines read.
-    const weight = (name) => (name === 'findings' ? Infinity : byteLength(lines.get(name)));
-    const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a));
-    let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0);
-    for (const name of byLength) {
-        if (total <= maxBytes)
-            break;
-        total -= byteLength(lines.get(name)) - byteLength(dotenvLine(name, ''));
-        lines.set(name, dotenvLine(name, ''));
-        leftOut.push(name);
-    }
-    const isEmpty = (name) => lines.get(name) === dotenvLine(name, '');
-    const dropOrder = [
-        ...[...lines.keys()].filter(isEmpty).reverse(),
-        ...byLength.filter((name) => !isEmpty(name)),
-    ];
-    for (const name of dropOrder.slice(0, Math.max(0, lines.size - maxLines))) {
-        if (!isEmpty(name))
-            leftOut.push(name);
-        lines.delete(name);
-    }
-    return { text: [...lines.values()].join(''), leftOut };
+	const lines = new Map([...outputs].map(([name, value]) => [name, dotenvLine(name, quote(oneLine(value)))]));
+	// Lines that say nothing must not take the place, or the bytes, of a value.
+	const blank = [...outputs].filter(([name, value]) => value === '' || (LISTS.includes(name) && ['[]', 'null'].includes(value)));
+	for (const [name] of blank.reverse().slice(0, Math.max(0, lines.size - maxLines)))
+		lines.delete(name);
+	const leftOut = [];
+	// `findings` goes first, so that it never displaces an output that older pipelines read.
+	const weight = (name) => (name === 'findings' ? Infinity : byteLength(lines.get(name)));
+	const byLength = [...lines.keys()].sort((a, b) => weight(b) - weight(a));
+	let total = [...lines.values()].reduce((sum, line) => sum + byteLength(line), 0);
+	for (const name of byLength) {
+		if (total <= maxBytes)
+			break;
+		total -= byteLength(lines.get(name)) - byteLength(dotenvLine(name, ''));
+		lines.set(name, dotenvLine(name, ''));
+		leftOut.push(name);
+	}
+	const isEmpty = (name) => lines.get(name) === dotenvLine(name, '');
+	const dropOrder = [
+		...[...lines.keys()].filter(isEmpty).reverse(),
+		...byLength.filter((name) => !isEmpty(name)),
+	];
+	for (const name of dropOrder.slice(0, Math.max(0, lines.size - maxLines))) {
+		if (!isEmpty(name))
+			leftOut.push(name);
+		lines.delete(name);
+	}
+	return { text: [...lines.values()].join(''), leftOut };
 };
 const dotenvLine = (name, value) => `${PREFIX}${name.toUpperCase().replaceAll('-', '_')}=${value}\n`;
 const byteLength = (line = '') => Buffer.byteLength(line);
 const oneLine = (value) => value.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ').trim();
 const FILES = {
-    outputs: 'etcd-deploy.env',
-    summary: 'etcd-deploy-summary.md',
-    testReport: 'etcd-deploy-junit.xml',
-    metrics: 'etcd-deploy.prom',
+	outputs: 'etcd-deploy.env',
+	summary: 'etcd-deploy-summary.md',
+	testReport: 'etcd-deploy-junit.xml',
+	metrics: 'etcd-deploy.prom',
 };
 const fileCi = (log, { folder, form, setFailed }) => {
-    if (folder !== undefined)
-        removeEarlierResults(folder);
-    const outputs = new Map();
-    const logged = new Set();
-    const logOnce = (what, print) => {
-        if (!logged.has(what))
-            print();
-        logged.add(what);
-    };
-    const write = (name, text) => {
-        if (folder === undefined)
-            return;
-        mkdirSync(folder, { recursive: true });
-        writeFileSync(join(folder, name), visible(text));
-    };
-    return {
-        ...log,
-        mask: () => { },
-        state: () => { },
-        output: (name, value) => {
-            // The metrics need their line ends, so they get a file of their own.
-            outputs.set(name, name === 'metrics' ? '' : value);
-            const { text, leftOut } = formatDotenv(outputs, form);
-            for (const left of leftOut) {
-                logOnce(left, () => log.notice(`${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`));
-            }
-            try {
-                write(FILES.outputs, text);
-                if (name === 'metrics' && value !== '')
-                    write(FILES.metrics, value);
-            }
-            catch (error) {
-                // This error must not hide the result of the run.
-                logOnce('', () => log.warning(`the outputs could not be written: ${errorSentence(error)}`));
-            }
-        },
-        // `async` turns a write error into a rejection, as callers expect.
-        summary: async (markdown) => write(FILES.summary, markdown),
-        testReport: async (junit) => write(FILES.testReport, junit),
-        fail: (sentence) => {
-            log.error(sentence);
-            setFailed();
-        },
-    };
+	if (folder !== undefined)
+		removeEarlierResults(folder);
+	const outputs = new Map();
+	const logged = new Set();
+	const logOnce = (what, print) => {
+		if (!logged.has(what))
+			print();
+		logged.add(what);
+	};
+	const write = (name, text) => {
+		if (folder === undefined)
+			return;
+		mkdirSync(folder, { recursive: true });
+		writeFileSync(join(folder, name), visible(text));
+	};
+	return {
+		...log,
+		mask: () => { },
+		state: () => { },
+		output: (name, value) => {
+			// The metrics need their line ends, so they get a file of their own.
+			outputs.set(name, name === 'metrics' ? '' : value);
+			const { text, leftOut } = formatDotenv(outputs, form);
+			for (const left of leftOut) {
+				logOnce(left, () => log.notice(`${FILES.outputs} omits ${left}, because the file would be too large; the other result files have it`));
+			}
+			try {
+				write(FILES.outputs, text);
+				if (name === 'metrics' && value !== '')
+					write(FILES.metrics, value);
+			}
+			catch (error) {
+				// This error must not hide the result of the run.
+				logOnce('', () => log.warning(`the outputs could not be written: ${errorSentence(error)}`));
+			}
+		},
+		// `async` turns a write error into a rejection, as callers expect.
+		summary: async (markdown) => write(FILES.summary, markdown),
+		testReport: async (junit) => write(FILES.testReport, junit),
+		fail: (sentence) => {
+			log.error(sentence);
+			setFailed();
+		},
+	};
 };
 const reportName = (startedAt) => `etcd-deploy-report-${startedAt.replace(/[^0-9]/g, '')}.json`;
 const holdsResults = (folder) => Object.values(FILES).some((name) => (0,external_node_fs_namespaceObject.existsSync)((0,external_node_path_namespaceObject.join)(folder, name)));
 const isResultFileName = (name) => Object.values(FILES).includes(name) || /^etcd-deploy-report-\d+\.json$/.test(name);
 const removeEarlierResults = (folder) => {
-    try {
-        for (const name of readdirSync(folder).filter(isResultFileName))
-            rmSync(join(folder, name), { force: true });
-    }
-    catch {
-        // Either the folder does not exist, or writing to it will fail too and report the error.
-    }
+	try {
+		for (const name of readdirSync(folder).filter(isResultFileName))
+			rmSync(join(folder, name), { force: true });
+	}
+	catch {
+		// Either the folder does not exist, or writing to it will fail too and report the error.
+	}
 };
 
 ;// CONCATENATED MODULE: ./src/inputs/tilde.ts
@@ -3847,32 +3847,32 @@ const expandTilde = (path, env = process.env) => path.replace(/^~(?=\/|$)/, () =
 
 
 const detectPlace = (system, env, resultsDir = '', startedIn = process.cwd()) => {
-    const agentSocket = env['SSH_AUTH_SOCK'];
-    if (system === 'github') {
-        // The runner's own folder for the job, which it empties.
-        const tempDir = env['RUNNER_TEMP'] || (0,external_node_path_namespaceObject.join)((0,external_node_os_namespaceObject.tmpdir)(), 'etcd-deploy');
-        const cacheDir = (0,external_node_path_namespaceObject.join)(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy');
-        const actor = env['GITHUB_ACTOR'] ?? '';
-        return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
-    }
-    // The cache is in the user's home, because another user could create a predictable folder in /tmp first.
-    const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || expandTilde('~/.cache', env), 'etcd-deploy');
-    return {
-        runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
-        actor: firstVariableSet(env, [
-            'GITLAB_USER_LOGIN',
-            'CI_PIPELINE_AUTHOR',
-            'DRONE_COMMIT_AUTHOR',
-            'BUILD_USER_ID',
-            'USER',
-        ]),
-        agentSocket,
-        cacheDir,
-        tempDir: (0,external_node_path_namespaceObject.join)(cacheDir, 'temp'),
-        ...(isStartedAtTerminal(env) && { isAtTerminal: true }),
-        resultsDir: expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
-            (system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
-    };
+	const agentSocket = env['SSH_AUTH_SOCK'];
+	if (system === 'github') {
+		// The runner's own folder for the job, which it empties.
+		const tempDir = env['RUNNER_TEMP'] || (0,external_node_path_namespaceObject.join)((0,external_node_os_namespaceObject.tmpdir)(), 'etcd-deploy');
+		const cacheDir = (0,external_node_path_namespaceObject.join)(env['RUNNER_TOOL_CACHE'] || tempDir, 'etcd-deploy');
+		const actor = env['GITHUB_ACTOR'] ?? '';
+		return { runUrl: githubRunUrl(env), actor, agentSocket, cacheDir, tempDir, resultsDir: tempDir };
+	}
+	// The cache is in the user's home, because another user could create a predictable folder in /tmp first.
+	const cacheDir = (0,external_node_path_namespaceObject.join)(env['XDG_CACHE_HOME'] || expandTilde('~/.cache', env), 'etcd-deploy');
+	return {
+		runUrl: firstVariableSet(env, ['CI_JOB_URL', 'CI_PIPELINE_URL', 'DRONE_BUILD_LINK', 'BUILD_URL']),
+		actor: firstVariableSet(env, [
+			'GITLAB_USER_LOGIN',
+			'CI_PIPELINE_AUTHOR',
+			'DRONE_COMMIT_AUTHOR',
+			'BUILD_USER_ID',
+			'USER',
+		]),
+		agentSocket,
+		cacheDir,
+		tempDir: (0,external_node_path_namespaceObject.join)(cacheDir, 'temp'),
+		...(isStartedAtTerminal(env) && { isAtTerminal: true }),
+		resultsDir: expandTilde(resultsDir || env['ETCD_DEPLOY_RESULTS_DIR'] || '', env) ||
+			(system !== 'command-line' || isInCi(env) || holdsResults(startedIn) ? startedIn : undefined),
+	};
 };
 const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').find((value) => value !== '') ?? '';
 
@@ -3883,89 +3883,89 @@ const MIN_LINE_LENGTH = 8;
 const COMMON_LINE = /^-----|^(?:Proc-Type|DEK-Info|Comment):/;
 const MASK = '***';
 const makeRedactor = (secrets) => {
-    const needles = [...new Set(secrets.flatMap(secretPartsToHide).flatMap(withQuotedForm))];
-    if (needles.length === 0)
-        return (text) => text;
-    const mask = (text) => maskSpans(text, needles.flatMap((needle) => findOccurrences(needle, text)));
-    return (text) => maskMessage(text, mask);
+	const needles = [...new Set(secrets.flatMap(secretPartsToHide).flatMap(withQuotedForm))];
+	if (needles.length === 0)
+		return (text) => text;
+	const mask = (text) => maskSpans(text, needles.flatMap((needle) => findOccurrences(needle, text)));
+	return (text) => maskMessage(text, mask);
 };
 const withQuotedForm = (secret) => [secret, singleQuoted(secret).slice(1, -1)];
 const secretPartsToHide = (secret) => {
-    const whole = secret.trim();
-    if (whole === '')
-        return [];
-    // Output usually shows a key line by line. Some secrets have their line ends written as `\n`, which may
-    // also be part of the secret itself.
-    const lines = [/\r\n|\r|\n/, /\r\n|\r|\n|\\r|\\n/]
-        .flatMap((end) => whole.split(end))
-        .map((line) => line.trim());
-    return [whole, ...lines.filter((line) => line.length >= MIN_LINE_LENGTH && !COMMON_LINE.test(line))];
+	const whole = secret.trim();
+	if (whole === '')
+		return [];
+	// Output usually shows a key line by line. Some secrets have their line ends written as `\n`, which may
+	// also be part of the secret itself.
+	const lines = [/\r\n|\r|\n/, /\r\n|\r|\n|\\r|\\n/]
+		.flatMap((end) => whole.split(end))
+		.map((line) => line.trim());
+	return [whole, ...lines.filter((line) => line.length >= MIN_LINE_LENGTH && !COMMON_LINE.test(line))];
 };
 const findOccurrences = (needle, text) => {
-    const spans = [];
-    let [start, end] = [0, 0];
-    for (let at = text.indexOf(needle); at !== -1; at = text.indexOf(needle, at + 1)) {
-        if (at > end) {
-            if (end > 0)
-                spans.push([start, end]);
-            start = at;
-        }
-        end = at + needle.length;
-    }
-    return end > 0 ? [...spans, [start, end]] : spans;
+	const spans = [];
+	let [start, end] = [0, 0];
+	for (let at = text.indexOf(needle); at !== -1; at = text.indexOf(needle, at + 1)) {
+		if (at > end) {
+			if (end > 0)
+				spans.push([start, end]);
+			start = at;
+		}
+		end = at + needle.length;
+	}
+	return end > 0 ? [...spans, [start, end]] : spans;
 };
 const maskSpans = (text, spans) => {
-    const pieces = [];
-    let end = -1;
-    for (const span of [...spans].sort(([a], [b]) => a - b)) {
-        if (span[0] > end)
-            pieces.push(text.slice(Math.max(end, 0), span[0]), MASK);
-        end = Math.max(end, span[1]);
-    }
-    return pieces.join('') + text.slice(Math.max(end, 0));
+	const pieces = [];
+	let end = -1;
+	for (const span of [...spans].sort(([a], [b]) => a - b)) {
+		if (span[0] > end)
+			pieces.push(text.slice(Math.max(end, 0), span[0]), MASK);
+		end = Math.max(end, span[1]);
+	}
+	return pieces.join('') + text.slice(Math.max(end, 0));
 };
 const maskableLines = (secret) => [...new Set(secretPartsToHide(secret))].filter((part) => !/[\r\n]/.test(part));
 const MIN_LENGTH_IN_NAMES = 12;
 const ENUM_FIELDS = new Set([
-    'kind',
-    'kinds',
-    'operation',
-    'phase',
-    'parts',
-    'act',
-    'asBefore',
-    'latencyMethod',
-    'severity',
-    'result',
+	'kind',
+	'kinds',
+	'operation',
+	'phase',
+	'parts',
+	'act',
+	'asBefore',
+	'latencyMethod',
+	'severity',
+	'result',
 ]);
 const IDENTIFIER_FIELDS = new Set(('name of time member members memberId id endpoint clusterId leader peerUrls clientUrls version storageVersion to from took raftTerm raftIndex ' +
-    'alarms path sha256 revision planDigest startedAt runUrl reportPath rolled reverted untouched before after keep onlyHosts').split(' '));
+	'alarms path sha256 revision planDigest startedAt runUrl reportPath rolled reverted untouched before after keep onlyHosts').split(' '));
 const redactAll = (data, redaction) => redactField('', data, redaction);
 const redactField = (field, data, redaction) => {
-    if (typeof data === 'string') {
-        if (ENUM_FIELDS.has(field))
-            return data;
-        return IDENTIFIER_FIELDS.has(field) ? redaction.redactName(data) : redaction.redact(data);
-    }
-    if (Array.isArray(data))
-        return data.map((item) => redactField(field, item, redaction));
-    if (typeof data !== 'object' || data === null || Object.getPrototypeOf(data) !== Object.prototype)
-        return data;
-    return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, redactField(key, value, redaction)]));
+	if (typeof data === 'string') {
+		if (ENUM_FIELDS.has(field))
+			return data;
+		return IDENTIFIER_FIELDS.has(field) ? redaction.redactName(data) : redaction.redact(data);
+	}
+	if (Array.isArray(data))
+		return data.map((item) => redactField(field, item, redaction));
+	if (typeof data !== 'object' || data === null || Object.getPrototypeOf(data) !== Object.prototype)
+		return data;
+	return Object.fromEntries(Object.entries(data).map(([key, value]) => [key, redactField(key, value, redaction)]));
 };
 const makeSecretRegistry = () => {
-    const secrets = [];
-    let text = makeRedactor(secrets);
-    let name = makeRedactor(secrets);
-    return {
-        keep: (secret) => {
-            secrets.push(secret);
-            text = makeRedactor(secrets);
-            name = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
-        },
-        redact: (shown) => text(shown),
-        redactName: (shown) => name(shown),
-    };
+	const secrets = [];
+	let text = makeRedactor(secrets);
+	let name = makeRedactor(secrets);
+	return {
+		keep: (secret) => {
+			secrets.push(secret);
+			text = makeRedactor(secrets);
+			name = makeRedactor(secrets.filter((known) => known.trim().length >= MIN_LENGTH_IN_NAMES));
+		},
+		redact: (shown) => text(shown),
+		redactName: (shown) => name(shown),
+	};
 };
 
 ;// CONCATENATED MODULE: external "node:crypto"
@@ -3982,49 +3982,49 @@ var release_digests_namespaceObject = /*#__PURE__*/JSON.parse('{"sc":{"3.7.3":{"
 
 const ARCHITECTURES = (/* unused pure expression or super */ null && (['amd64', 'arm64', 'ppc64le', 's390x']));
 const ARCH_OF_MACHINE = new Map([
-    ['x86_64', 'amd64'],
-    ['aarch64', 'arm64'],
-    ['ppc64le', 'ppc64le'],
-    ['s390x', 's390x'],
+	['x86_64', 'amd64'],
+	['aarch64', 'arm64'],
+	['ppc64le', 'ppc64le'],
+	['s390x', 's390x'],
 ]);
 const archOfMachine = (machine, where) => {
-    const arch = ARCH_OF_MACHINE.get(machine);
-    if (arch)
-        return arch;
-    throw new Failure({
-        what: `no etcd release for the machine type ${machine === '' ? '(unknown)' : machine}`,
-        where,
-        why: `etcd publishes Linux binaries only for ${[...ARCH_OF_MACHINE.keys()].join(', ')}`,
-        next: 'use a host of one of these types',
-    });
+	const arch = ARCH_OF_MACHINE.get(machine);
+	if (arch)
+		return arch;
+	throw new Failure({
+		what: `no etcd release for the machine type ${machine === '' ? '(unknown)' : machine}`,
+		where,
+		why: `etcd publishes Linux binaries only for ${[...ARCH_OF_MACHINE.keys()].join(', ')}`,
+		next: 'use a host of one of these types',
+	});
 };
 const release_releaseArchive = (baseUrl, version, arch) => {
-    const folder = `etcd-v${version}-linux-${arch}`;
-    const fileName = `${folder}.tar.gz`;
-    return {
-        fileName,
-        folder,
-        url: `${baseUrl}/v${version}/${fileName}`,
-        sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
-    };
+	const folder = `etcd-v${version}-linux-${arch}`;
+	const fileName = `${folder}.tar.gz`;
+	return {
+		fileName,
+		folder,
+		url: `${baseUrl}/v${version}/${fileName}`,
+		sumsUrl: `${baseUrl}/v${version}/SHA256SUMS`,
+	};
 };
 const release_publicUrl = (url) => url.replace(/^([a-z]+:\/\/)[^/@]*@/i, '$1');
 const release_releaseOfFolder = (name) => {
-    const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? [];
-    const arch = ARCHITECTURES.find((known) => known === given);
-    return version === undefined || arch === undefined ? undefined : { version, arch };
+	const [, version, given] = /^(?:\.\/)?etcd-v(\d+\.\d+\.\d+)-linux-(\w+)\//.exec(name) ?? [];
+	const arch = ARCHITECTURES.find((known) => known === given);
+	return version === undefined || arch === undefined ? undefined : { version, arch };
 };
 const release_givenDigest = (given, version, arch) => given.find((digest) => ['', version].includes(digest.version) && ['', arch].includes(digest.arch))?.sha256;
 const release_pinnedDigest = (version, arch) => Object.hasOwn(PINNED, version) ? PINNED[version]?.[arch] : undefined;
 const PINNED = release_digests_namespaceObject.sc;
 const release_newestPinned = (version, arch) => Object.keys(PINNED).find((release) => minorOf(release) === minorOf(version) && release_pinnedDigest(release, arch) !== undefined);
 const release_digestInSums = (sums, fileName) => {
-    for (const line of sums.split(/\r?\n/)) {
-        const match = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(.+)$/.exec(line.trimEnd());
-        if (match?.[2] === fileName)
-            return match[1]?.toLowerCase();
-    }
-    return undefined;
+	for (const line of sums.split(/\r?\n/)) {
+		const match = /^([0-9a-fA-F]{64}) [ *](?:\.\/)?(.+)$/.exec(line.trimEnd());
+		if (match?.[2] === fileName)
+			return match[1]?.toLowerCase();
+	}
+	return undefined;
 };
 const RECOMMENDED = '3.6.15';
 
@@ -4032,67 +4032,67 @@ const RECOMMENDED = '3.6.15';
 
 const live_EVERY_MS = 1000;
 const makeActivityReporter = (report, { now = () => performance.now(), everyMs = live_EVERY_MS } = {}) => {
-    const entries = new Map();
-    const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
-    return {
-        doing,
-        set: (text, key = '') => {
-            const known = entries.get(key);
-            if (known)
-                known.text = text;
-            else
-                entries.set(key, { text, since: now() });
-        },
-        clear: (key = '') => void entries.delete(key),
-        during: async (title, work) => {
-            const began = now();
-            const timer = setInterval(() => {
-                const since = Math.min(...[...entries.values()].map((entry) => entry.since), now());
-                if (entries.size === 0)
-                    report(title, now() - began);
-                else
-                    report(doing(), now() - since);
-            }, everyMs);
-            timer.unref();
-            try {
-                return await work();
-            }
-            finally {
-                clearInterval(timer);
-                entries.clear();
-            }
-        },
-    };
+	const entries = new Map();
+	const doing = () => [...entries.values()].map(({ text }) => text).join('; ');
+	return {
+		doing,
+		set: (text, key = '') => {
+			const known = entries.get(key);
+			if (known)
+				known.text = text;
+			else
+				entries.set(key, { text, since: now() });
+		},
+		clear: (key = '') => void entries.delete(key),
+		during: async (title, work) => {
+			const began = now();
+			const timer = setInterval(() => {
+				const since = Math.min(...[...entries.values()].map((entry) => entry.since), now());
+				if (entries.size === 0)
+					report(title, now() - began);
+				else
+					report(doing(), now() - since);
+			}, everyMs);
+			timer.unref();
+			try {
+				return await work();
+			}
+			finally {
+				clearInterval(timer);
+				entries.clear();
+			}
+		},
+	};
 };
 class Phases {
-    #done = [];
-    async time(label, work, report) {
-        const from = Math.round(performance.now());
-        let ok = false;
-        try {
-            const result = await work();
-            ok = true;
-            return result;
-        }
-        finally {
-            const ms = Math.round(performance.now()) - from;
-            this.#done.push({ label, from, ms, ok });
-            report(ms);
-        }
-    }
-    get done() {
-        return this.#done;
-    }
+	#done = [];
+	async time(label, work, report) {
+		const from = Math.round(performance.now());
+		let ok = false;
+		try {
+			const result = await work();
+			ok = true;
+			return result;
+		}
+		finally {
+			const ms = Math.round(performance.now()) - from;
+			this.#done.push({ label, from, ms, ok });
+			report(ms);
+		}
+	}
+	get done() {
+		return this.#done;
+	}
 }
 const PROGRESS_EVERY_MS = 5000;
 const live_makeDownloadLogger = (fileName, write, now = Date.now) => {
-    let last = now();
-    return (bytes, total) => {
-        if (now() - last < PROGRESS_EVERY_MS)
-            return;
-        last = now();
-        write(`${fileName}: ${formatByteProgress(bytes, total)}`);
-    };
+	let last = now();
+	return (bytes, total) => {
+		if (now() - last < PROGRESS_EVERY_MS)
+			return;
+		last = now();
+		write(`${fileName}: ${formatByteProgress(bytes, total)}`);
+	};
 };
 
 ;// CONCATENATED MODULE: external "node:querystring"
@@ -4105,60 +4105,60 @@ const UNTRUSTED = /SELF_SIGNED|^UNABLE_TO_|^CERT_|^INVALID_(?:CA|PURPOSE)$|^PATH
 // Node.js reads this variable only when it starts.
 const TRUST_CA = "if a private CA issued it, set NODE_EXTRA_CA_CERTS to that CA's PEM file before etcd-deploy starts";
 const download_errors_explainPermanentError = (error, { host, proxy }) => {
-    if (!(error instanceof Error))
-        return undefined;
-    const { code = '', message } = error;
-    if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
-        return {
-            why: `the certificate of ${host} is not valid now (${message})`,
-            next: `check the clock of this machine, have the certificate renewed, ${OR_ARCHIVE}`,
-        };
-    if (UNTRUSTED.test(code))
-        return { why: `the certificate of ${host} is not trusted (${message})`, next: TRUST_CA };
-    if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
-        return {
-            why: `the certificate of ${host} is for another name (${message})`,
-            next: 'use a name from that certificate in download-base-url',
-        };
-    if (code === 'EPROTO' || code === 'ERR_SSL_WRONG_VERSION_NUMBER')
-        return {
-            why: `the TLS handshake with ${host} failed, as it does with a plain HTTP server`,
-            next: 'check the scheme and the port in download-base-url',
-        };
-    if (code === 'ENOTFOUND')
-        return {
-            why: `the name of ${host} cannot be resolved on this machine (${code})`,
-            next: `check download-base-url, set HTTPS_PROXY if this network needs a proxy, ${OR_ARCHIVE}`,
-        };
-    return proxy && explainProxyError(message, host, proxy);
+	if (!(error instanceof Error))
+		return undefined;
+	const { code = '', message } = error;
+	if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
+		return {
+			why: `the certificate of ${host} is not valid now (${message})`,
+			next: `check the clock of this machine, have the certificate renewed, ${OR_ARCHIVE}`,
+		};
+	if (UNTRUSTED.test(code))
+		return { why: `the certificate of ${host} is not trusted (${message})`, next: TRUST_CA };
+	if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+		return {
+			why: `the certificate of ${host} is for another name (${message})`,
+			next: 'use a name from that certificate in download-base-url',
+		};
+	if (code === 'EPROTO' || code === 'ERR_SSL_WRONG_VERSION_NUMBER')
+		return {
+			why: `the TLS handshake with ${host} failed, as it does with a plain HTTP server`,
+			next: 'check the scheme and the port in download-base-url',
+		};
+	if (code === 'ENOTFOUND')
+		return {
+			why: `the name of ${host} cannot be resolved on this machine (${code})`,
+			next: `check download-base-url, set HTTPS_PROXY if this network needs a proxy, ${OR_ARCHIVE}`,
+		};
+	return proxy && explainProxyError(message, host, proxy);
 };
 const explainProxyError = (message, host, proxy) => {
-    const [, status, cause] = /^tunneling socket .*?, (?:statusCode=(\d+)|cause=(.*))/.exec(message) ?? [];
-    if (status === undefined && cause === undefined)
-        return undefined;
-    const why = `${proxy.name} ${status ? `answers ${status}` : `failed (${cause})`}`;
-    if (!proxy.isHttp)
-        return { why, next: `only HTTP proxies are supported; use one, ${OR_ARCHIVE}` };
-    if (status === '407')
-        return { why, next: "put the proxy's login into that variable, as http://USER:PASSWORD@HOST:PORT" };
-    if (status !== undefined)
-        return download_errors_isTemporaryStatus(Number(status))
-            ? undefined
-            : { why, next: `allow ${host} on the proxy, or add it to NO_PROXY if it needs no proxy` };
-    if (/self.signed|unable to (?:verify|get)/.test(message))
-        return { why, next: TRUST_CA };
-    return /ENOTFOUND|EPROTO/.test(message) ? { why, next: 'check the URL in that variable' } : undefined;
+	const [, status, cause] = /^tunneling socket .*?, (?:statusCode=(\d+)|cause=(.*))/.exec(message) ?? [];
+	if (status === undefined && cause === undefined)
+		return undefined;
+	const why = `${proxy.name} ${status ? `answers ${status}` : `failed (${cause})`}`;
+	if (!proxy.isHttp)
+		return { why, next: `only HTTP proxies are supported; use one, ${OR_ARCHIVE}` };
+	if (status === '407')
+		return { why, next: "put the proxy's login into that variable, as http://USER:PASSWORD@HOST:PORT" };
+	if (status !== undefined)
+		return download_errors_isTemporaryStatus(Number(status))
+			? undefined
+			: { why, next: `allow ${host} on the proxy, or add it to NO_PROXY if it needs no proxy` };
+	if (/self.signed|unable to (?:verify|get)/.test(message))
+		return { why, next: TRUST_CA };
+	return /ENOTFOUND|EPROTO/.test(message) ? { why, next: 'check the URL in that variable' } : undefined;
 };
 const download_errors_isTemporaryStatus = (status) => [408, 429].includes(status) || status >= 500;
 const LOGIN_ADVICE = {
-    none: `if the mirror needs a login, add it to download-base-url, as https://USER:PASSWORD@HOST/PATH, ${OR_ARCHIVE}`,
-    sent: 'check the user name and password in download-base-url, and that this user may read the file',
-    withheld: `the login is never sent to another server, so point download-base-url at the one that the mirror redirects to, ${OR_ARCHIVE}`,
+	none: `if the mirror needs a login, add it to download-base-url, as https://USER:PASSWORD@HOST/PATH, ${OR_ARCHIVE}`,
+	sent: 'check the user name and password in download-base-url, and that this user may read the file',
+	withheld: `the login is never sent to another server, so point download-base-url at the one that the mirror redirects to, ${OR_ARCHIVE}`,
 };
 const download_errors_adviceOnStatus = (status, { login }) => status === 401 || status === 403 ? LOGIN_ADVICE[login] : 'check download-base-url';
 const download_errors_adviceAfterRetries = ({ host, proxy }) => proxy
-    ? `check that ${proxy.name} is up and reaches ${host}, or set download-base-url or archive`
-    : `check that this machine reaches ${host} (no proxy was used; see HTTPS_PROXY and NO_PROXY), or set download-base-url or archive`;
+	? `check that ${proxy.name} is up and reaches ${host}, or set download-base-url or archive`
+	: `check that this machine reaches ${host} (no proxy was used; see HTTPS_PROXY and NO_PROXY), or set download-base-url or archive`;
 
 ;// CONCATENATED MODULE: ./src/runner/download.ts
 
@@ -4175,203 +4175,203 @@ const download_errors_adviceAfterRetries = ({ host, proxy }) => proxy
 const REDIRECTS = (/* unused pure expression or super */ null && ([301, 302, 303, 307, 308]));
 const download_MAX_REDIRECTS = 5;
 const httpGet = async (newClient, url, route, signal) => {
-    let address = new URL(url);
-    const authorization = basicAuthorization(address);
-    const { host } = address;
-    for (let redirects = 0;; redirects++) {
-        route.host = address.host;
-        route.proxy = await proxyFor(address);
-        route.login = authorization === undefined ? 'none' : address.host === host ? 'sent' : 'withheld';
-        const headers = route.login === 'sent' ? { Authorization: authorization } : {};
-        // A client keeps the agent of its first request, which fails after a redirect from http to https.
-        const message = await getOnce(newClient(), publicUrl(address.href), headers, signal);
-        const { location } = message.headers;
-        if (!REDIRECTS.includes(message.statusCode ?? 0) || location === undefined)
-            return message;
-        message.destroy();
-        const why = redirects >= download_MAX_REDIRECTS ? `more than ${download_MAX_REDIRECTS} redirects` : whyNotFollowed(address, location);
-        if (why !== undefined)
-            throw downloadFailure(url, { why, next: "check download-base-url and the mirror's redirects" });
-        address = new URL(location, address);
-    }
+	let address = new URL(url);
+	const authorization = basicAuthorization(address);
+	const { host } = address;
+	for (let redirects = 0;; redirects++) {
+		route.host = address.host;
+		route.proxy = await proxyFor(address);
+		route.login = authorization === undefined ? 'none' : address.host === host ? 'sent' : 'withheld';
+		const headers = route.login === 'sent' ? { Authorization: authorization } : {};
+		// A client keeps the agent of its first request, which fails after a redirect from http to https.
+		const message = await getOnce(newClient(), publicUrl(address.href), headers, signal);
+		const { location } = message.headers;
+		if (!REDIRECTS.includes(message.statusCode ?? 0) || location === undefined)
+			return message;
+		message.destroy();
+		const why = redirects >= download_MAX_REDIRECTS ? `more than ${download_MAX_REDIRECTS} redirects` : whyNotFollowed(address, location);
+		if (why !== undefined)
+			throw downloadFailure(url, { why, next: "check download-base-url and the mirror's redirects" });
+		address = new URL(location, address);
+	}
 };
 const whyNotFollowed = (from, location) => {
-    if (!URL.canParse(location, from.href))
-        return 'it is redirected to an invalid URL';
-    const { protocol, host } = new URL(location, from);
-    if (protocol === 'https:' || protocol === from.protocol)
-        return undefined;
-    return `it is redirected ${protocol === 'http:' ? 'from https ' : ''}to ${protocol}//${host}`;
+	if (!URL.canParse(location, from.href))
+		return 'it is redirected to an invalid URL';
+	const { protocol, host } = new URL(location, from);
+	if (protocol === 'https:' || protocol === from.protocol)
+		return undefined;
+	return `it is redirected ${protocol === 'http:' ? 'from https ' : ''}to ${protocol}//${host}`;
 };
 const downloadFailure = (url, facts) => new Failure({ what: `cannot download ${publicUrl(url)}`, ...facts });
 const getOnce = async (client, url, headers, signal) => {
-    signal.throwIfAborted();
-    const request = withProxyVariables(new URL(url), () => client.get(url, headers)).then(({ message }) => {
-        if (signal.aborted)
-            message.destroy();
-        return message;
-    });
-    let onAbort = () => undefined;
-    const aborted = new Promise((_, reject) => {
-        onAbort = () => reject(signal.reason);
-        signal.addEventListener('abort', onAbort, { once: true });
-    });
-    try {
-        return await Promise.race([request, aborted]);
-    }
-    finally {
-        signal.removeEventListener('abort', onAbort);
-        // Nothing awaits the request after an abort.
-        request.catch(() => undefined);
-    }
+	signal.throwIfAborted();
+	const request = withProxyVariables(new URL(url), () => client.get(url, headers)).then(({ message }) => {
+		if (signal.aborted)
+			message.destroy();
+		return message;
+	});
+	let onAbort = () => undefined;
+	const aborted = new Promise((_, reject) => {
+		onAbort = () => reject(signal.reason);
+		signal.addEventListener('abort', onAbort, { once: true });
+	});
+	try {
+		return await Promise.race([request, aborted]);
+	}
+	finally {
+		signal.removeEventListener('abort', onAbort);
+		// Nothing awaits the request after an abort.
+		request.catch(() => undefined);
+	}
 };
 const basicAuthorization = ({ username, password }) => {
-    if (username === '' && password === '')
-        return undefined;
-    return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`;
+	if (username === '' && password === '')
+		return undefined;
+	return `Basic ${Buffer.from(unescape(`${username}:${password}`)).toString('base64')}`;
 };
 const DOWNLOAD_LIMITS = {
-    stallMs: 20_000,
-    windowMs: 60_000,
-    minBytes: 480_000,
-    attempts: 5,
-    backoffMs: 1000,
-    maxBytes: 512 * 1024 * 1024,
+	stallMs: 20_000,
+	windowMs: 60_000,
+	minBytes: 480_000,
+	attempts: 5,
+	backoffMs: 1000,
+	maxBytes: 512 * 1024 * 1024,
 };
 class download_MissingDownload extends (/* unused pure expression or super */ null && (Failure)) {
 }
 const download_downloadFile = async (url, path, options) => {
-    const limits = { ...DOWNLOAD_LIMITS, ...options.limits };
-    for (let attempt = 1;; attempt++) {
-        const route = { host: '', login: 'none' };
-        try {
-            return await tryDownload(url, path, route, { ...options, limits });
-        }
-        catch (error) {
-            options.signal?.throwIfAborted();
-            if (error instanceof Failure)
-                throw error;
-            if (isDiskError(error))
-                throw diskFailure(url, path, error);
-            const permanent = explainPermanentError(error, route);
-            if (permanent)
-                throw downloadFailure(url, { ...permanent, cause: error });
-            const why = error instanceof Error ? error.message : String(error);
-            if (attempt >= limits.attempts) {
-                const next = adviceAfterRetries(route);
-                throw downloadFailure(url, { why: `${why} (tried ${attempt} times)`, next, cause: error });
-            }
-            const waitMs = limits.backoffMs * 2 ** (attempt - 1);
-            options.onRetry?.(`Downloading ${publicUrl(url)} failed (${why}); next try in ${waitMs} ms.`);
-            await sleep(waitMs, undefined, options.signal ? { signal: options.signal } : {}).catch(() => undefined);
-            options.signal?.throwIfAborted();
-        }
-    }
+	const limits = { ...DOWNLOAD_LIMITS, ...options.limits };
+	for (let attempt = 1;; attempt++) {
+		const route = { host: '', login: 'none' };
+		try {
+			return await tryDownload(url, path, route, { ...options, limits });
+		}
+		catch (error) {
+			options.signal?.throwIfAborted();
+			if (error instanceof Failure)
+				throw error;
+			if (isDiskError(error))
+				throw diskFailure(url, path, error);
+			const permanent = explainPermanentError(error, route);
+			if (permanent)
+				throw downloadFailure(url, { ...permanent, cause: error });
+			const why = error instanceof Error ? error.message : String(error);
+			if (attempt >= limits.attempts) {
+				const next = adviceAfterRetries(route);
+				throw downloadFailure(url, { why: `${why} (tried ${attempt} times)`, next, cause: error });
+			}
+			const waitMs = limits.backoffMs * 2 ** (attempt - 1);
+			options.onRetry?.(`Downloading ${publicUrl(url)} failed (${why}); next try in ${waitMs} ms.`);
+			await sleep(waitMs, undefined, options.signal ? { signal: options.signal } : {}).catch(() => undefined);
+			options.signal?.throwIfAborted();
+		}
+	}
 };
 const download_downloadText = async (url, path, options) => {
-    await download_downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } });
-    return readFile(path, 'utf8');
+	await download_downloadFile(url, path, { ...options, limits: { ...options.limits, maxBytes: 1_000_000 } });
+	return readFile(path, 'utf8');
 };
 const tryDownload = async (url, path, route, { limits, onProgress, signal }) => {
-    const { HttpClient } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
-    let client;
-    const newClient = () => {
-        client?.dispose();
-        return (client = new HttpClient('etcd-deploy', [], {
-            allowRetries: false,
-            allowRedirects: false,
-            // This only ends requests after an abort. The timer below detects stalls, with a better message.
-            socketTimeout: 2 * limits.stallMs,
-        }));
-    };
-    const stopper = new AbortController();
-    const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
-    let bytes = 0;
-    let before = 0;
-    const speedCheck = setInterval(() => {
-        if (bytes - before < limits.minBytes)
-            stopper.abort(slowDownloadError(bytes - before, limits));
-        before = bytes;
-    }, limits.windowMs);
-    // AbortSignal.any is missing before Node 20.3.
-    const cancel = () => stopper.abort(signal?.reason);
-    if (signal?.aborted)
-        cancel();
-    signal?.addEventListener('abort', cancel);
-    const stop = stopper.signal;
-    try {
-        const response = await httpGet(newClient, url, route, stop);
-        timer.refresh();
-        speedCheck.refresh();
-        checkStatus(response, url, route);
-        const total = contentLength(response);
-        if (total !== undefined && total > limits.maxBytes)
-            throw oversizedDownloadFailure(url, total);
-        const hash = createHash('sha256');
-        const meter = new Transform({
-            transform(chunk, _encoding, done) {
-                timer.refresh();
-                bytes += chunk.length;
-                if (bytes > limits.maxBytes)
-                    return done(oversizedDownloadFailure(url, bytes));
-                hash.update(chunk);
-                onProgress?.(bytes, total);
-                done(null, chunk);
-            },
-        });
-        try {
-            await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: stop });
-        }
-        catch (error) {
-            // Node.js reports a body that ends before its Content-Length only as "aborted".
-            if (error.code !== 'ECONNRESET')
-                throw error;
-            const all = total ?? 'an unknown number of';
-            throw new Error(`the connection ended after ${bytes} of ${all} bytes`, { cause: error });
-        }
-        return { bytes, sha256: hash.digest('hex') };
-    }
-    catch (error) {
-        throw stop.aborted ? stop.reason : error;
-    }
-    finally {
-        clearTimeout(timer);
-        clearInterval(speedCheck);
-        signal?.removeEventListener('abort', cancel);
-        client?.dispose();
-    }
+	const { HttpClient } = await Promise.resolve(/* import() */).then(__nccwpck_require__.bind(__nccwpck_require__, 495));
+	let client;
+	const newClient = () => {
+		client?.dispose();
+		return (client = new HttpClient('etcd-deploy', [], {
+			allowRetries: false,
+			allowRedirects: false,
+			// This only ends requests after an abort. The timer below detects stalls, with a better message.
+			socketTimeout: 2 * limits.stallMs,
+		}));
+	};
+	const stopper = new AbortController();
+	const timer = setTimeout(() => stopper.abort(new Error(`no data for ${limits.stallMs} ms`)), limits.stallMs);
+	let bytes = 0;
+	let before = 0;
+	const speedCheck = setInterval(() => {
+		if (bytes - before < limits.minBytes)
+			stopper.abort(slowDownloadError(bytes - before, limits));
+		before = bytes;
+	}, limits.windowMs);
+	// AbortSignal.any is missing before Node 20.3.
+	const cancel = () => stopper.abort(signal?.reason);
+	if (signal?.aborted)
+		cancel();
+	signal?.addEventListener('abort', cancel);
+	const stop = stopper.signal;
+	try {
+		const response = await httpGet(newClient, url, route, stop);
+		timer.refresh();
+		speedCheck.refresh();
+		checkStatus(response, url, route);
+		const total = contentLength(response);
+		if (total !== undefined && total > limits.maxBytes)
+			throw oversizedDownloadFailure(url, total);
+		const hash = createHash('sha256');
+		const meter = new Transform({
+			transform(chunk, _encoding, done) {
+				timer.refresh();
+				bytes += chunk.length;
+				if (bytes > limits.maxBytes)
+					return done(oversizedDownloadFailure(url, bytes));
+				hash.update(chunk);
+				onProgress?.(bytes, total);
+				done(null, chunk);
+			},
+		});
+		try {
+			await pipeline(response, meter, createWriteStream(path, { mode: 0o600 }), { signal: stop });
+		}
+		catch (error) {
+			// Node.js reports a body that ends before its Content-Length only as "aborted".
+			if (error.code !== 'ECONNRESET')
+				throw error;
+			const all = total ?? 'an unknown number of';
+			throw new Error(`the connection ended after ${bytes} of ${all} bytes`, { cause: error });
+		}
+		return { bytes, sha256: hash.digest('hex') };
+	}
+	catch (error) {
+		throw stop.aborted ? stop.reason : error;
+	}
+	finally {
+		clearTimeout(timer);
+		clearInterval(speedCheck);
+		signal?.removeEventListener('abort', cancel);
+		client?.dispose();
+	}
 };
 const slowDownloadError = (bytes, { windowMs, minBytes }) => new Error(`the download is too slow: ${bytes} bytes in ${windowMs} ms, and at least ${minBytes} are needed`);
 const checkStatus = (response, url, route) => {
-    const status = response.statusCode ?? 0;
-    if (status === 200)
-        return;
-    response.destroy();
-    if (isTemporaryStatus(status))
-        throw new Error(`the server answers ${status}`);
-    const what = `cannot download ${publicUrl(url)}`;
-    const why = `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`;
-    if (status === 404 || status === 410)
-        throw new download_MissingDownload({ what, why });
-    throw new Failure({ what, why, next: adviceOnStatus(status, route) });
+	const status = response.statusCode ?? 0;
+	if (status === 200)
+		return;
+	response.destroy();
+	if (isTemporaryStatus(status))
+		throw new Error(`the server answers ${status}`);
+	const what = `cannot download ${publicUrl(url)}`;
+	const why = `the server answers ${status}${response.statusMessage ? ` ${response.statusMessage}` : ''}`;
+	if (status === 404 || status === 410)
+		throw new download_MissingDownload({ what, why });
+	throw new Failure({ what, why, next: adviceOnStatus(status, route) });
 };
 const contentLength = ({ headers }) => {
-    // The length of an encoded body is not the size of the file.
-    if (headers['content-encoding'])
-        return undefined;
-    const length = headers['content-length'];
-    return length !== undefined && /^\d+$/.test(length) ? Number(length) : undefined;
+	// The length of an encoded body is not the size of the file.
+	if (headers['content-encoding'])
+		return undefined;
+	const length = headers['content-length'];
+	return length !== undefined && /^\d+$/.test(length) ? Number(length) : undefined;
 };
 const isDiskError = (error) => ['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM', 'EIO', 'EFBIG', 'ENOENT', 'ENOTDIR'].includes(error.code ?? '');
 const diskFailure = (url, path, cause) => new Failure({
-    what: `cannot keep the download of ${publicUrl(url)} on this machine`,
-    why: `writing ${path} fails with ${cause.code}`,
-    next: 'free some space there, or point RUNNER_TOOL_CACHE to another directory',
-    cause,
+	what: `cannot keep the download of ${publicUrl(url)} on this machine`,
+	why: `writing ${path} fails with ${cause.code}`,
+	next: 'free some space there, or point RUNNER_TOOL_CACHE to another directory',
+	cause,
 });
 const oversizedDownloadFailure = (url, bytes) => downloadFailure(url, {
-    why: `it is too large for an etcd release (${bytes} bytes or more)`,
-    next: 'check download-base-url',
+	why: `it is too large for an etcd release (${bytes} bytes or more)`,
+	next: 'check download-base-url',
 });
 
 ;// CONCATENATED MODULE: ./src/runner/archive.ts
@@ -4387,205 +4387,205 @@ const oversizedDownloadFailure = (url, bytes) => downloadFailure(url, {
 
 
 const sha256OfFile = async (path, signal) => {
-    const hash = createHash('sha256');
-    await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash, signal ? { signal } : {});
-    return hash.digest('hex');
+	const hash = createHash('sha256');
+	await pipeline(createReadStream(path, { highWaterMark: 1 << 20 }), hash, signal ? { signal } : {});
+	return hash.digest('hex');
 };
 const MIN_ARCHIVE_BYTES = 1_000_000;
 const whyNoArchive = async (path) => {
-    const handle = await open(path, 'r');
-    try {
-        const { size } = await handle.stat();
-        const { buffer } = await handle.read(Buffer.alloc(64), 0, 64, 0);
-        if (/^\s*<(?:!doctype|html|\?xml)/i.test(buffer.toString('latin1')))
-            return 'it is a web page, not a .tar.gz archive';
-        if (buffer[0] !== 0x1f || buffer[1] !== 0x8b)
-            return 'it is not a .tar.gz archive';
-        if (size < MIN_ARCHIVE_BYTES)
-            return `it is only ${size} bytes long, too short for an etcd release`;
-        return undefined;
-    }
-    finally {
-        await handle.close();
-    }
+	const handle = await open(path, 'r');
+	try {
+		const { size } = await handle.stat();
+		const { buffer } = await handle.read(Buffer.alloc(64), 0, 64, 0);
+		if (/^\s*<(?:!doctype|html|\?xml)/i.test(buffer.toString('latin1')))
+			return 'it is a web page, not a .tar.gz archive';
+		if (buffer[0] !== 0x1f || buffer[1] !== 0x8b)
+			return 'it is not a .tar.gz archive';
+		if (size < MIN_ARCHIVE_BYTES)
+			return `it is only ${size} bytes long, too short for an etcd release`;
+		return undefined;
+	}
+	finally {
+		await handle.close();
+	}
 };
 const archiveFolder = (cacheDir, sha256) => join(cacheDir, sha256);
 const findCached = async (cacheDir, sha256, fileName, signal) => {
-    const path = join(archiveFolder(cacheDir, sha256), fileName);
-    if (!(await stat(path).catch(() => undefined))?.isFile())
-        return undefined;
-    if ((await sha256OfFile(path, signal)) === sha256)
-        return path;
-    await rm(path, { force: true });
-    return undefined;
+	const path = join(archiveFolder(cacheDir, sha256), fileName);
+	if (!(await stat(path).catch(() => undefined))?.isFile())
+		return undefined;
+	if ((await sha256OfFile(path, signal)) === sha256)
+		return path;
+	await rm(path, { force: true });
+	return undefined;
 };
 const archive_PARTIALS = '.partial-';
 const PARTIAL = (/* unused pure expression or super */ null && (`${archive_PARTIALS}${randomUUID()}-`));
 const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
-    // An empty or shorter prefix would match the files of other processes.
-    if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
-        return [];
-    const left = (await (0,promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
-    for (const name of left)
-        await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
-    return left;
+	// An empty or shorter prefix would match the files of other processes.
+	if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
+		return [];
+	const left = (await (0,promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
+	for (const name of left)
+		await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
+	return left;
 };
 const withPartialFile = async (cacheDir, work) => {
-    await makeCacheFolder(cacheDir);
-    const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
-    try {
-        return await work(path, async (sha256, fileName, inside = '') => {
-            const folder = archiveFolder(cacheDir, sha256);
-            await makeCacheFolder(folder);
-            const kept = join(folder, fileName);
-            await rename(join(path, inside), kept);
-            return kept;
-        });
-    }
-    finally {
-        await rm(path, { recursive: true, force: true });
-    }
+	await makeCacheFolder(cacheDir);
+	const path = join(cacheDir, `${PARTIAL}${randomUUID()}`);
+	try {
+		return await work(path, async (sha256, fileName, inside = '') => {
+			const folder = archiveFolder(cacheDir, sha256);
+			await makeCacheFolder(folder);
+			const kept = join(folder, fileName);
+			await rename(join(path, inside), kept);
+			return kept;
+		});
+	}
+	finally {
+		await rm(path, { recursive: true, force: true });
+	}
 };
 const makeCacheFolder = async (folder) => {
-    try {
-        await mkdir(folder, { recursive: true, mode: 0o700 });
-    }
-    catch (cause) {
-        throw new Failure({
-            what: `cannot create the cache directory ${folder} on this machine`,
-            why: cause.code ?? String(cause),
-            next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
-            cause,
-        });
-    }
+	try {
+		await mkdir(folder, { recursive: true, mode: 0o700 });
+	}
+	catch (cause) {
+		throw new Failure({
+			what: `cannot create the cache directory ${folder} on this machine`,
+			why: cause.code ?? String(cause),
+			next: 'point RUNNER_TOOL_CACHE or XDG_CACHE_HOME to a directory that this user may write',
+			cause,
+		});
+	}
 };
 const obtainArchive = async (options) => options.release.archive === '' ? obtainFromMirror(options) : verifyLocalArchive(options);
 const verifyLocalArchive = async ({ release, arch, isForTools, warn, signal, }) => {
-    const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch);
-    const file = await stat(path).catch(() => undefined);
-    if (!file?.isFile()) {
-        throw new Failure({
-            what: `archive: there is no file ${path} on this machine`,
-            next: 'give the path of a release archive; {version} in it stands for X.Y.Z, {arch} for amd64, arm64, ppc64le or s390x',
-        });
-    }
-    const wrong = await whyNoArchive(path);
-    if (wrong) {
-        throw new Failure({
-            what: `archive: ${path} cannot be used`,
-            why: wrong,
-            next: `give etcd-v${release.version}-linux-${arch}.tar.gz as it was published`,
-        });
-    }
-    const expected = knownDigest(release, arch);
-    const sha256 = await sha256OfFile(path, signal);
-    if (!isForTools || (expected && sha256 !== expected.sha256))
-        await requireRelease(path, release.version, arch);
-    if (!expected) {
-        warn(`The archive ${path} is used as it is: no checksum is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
-            `it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`);
-    }
-    else if (sha256 !== expected.sha256) {
-        throw digestFailure(path, sha256, expected);
-    }
-    return { path, sha256, origin: 'archive' };
+	const path = release.archive.replaceAll('{version}', release.version).replaceAll('{arch}', arch);
+	const file = await stat(path).catch(() => undefined);
+	if (!file?.isFile()) {
+		throw new Failure({
+			what: `archive: there is no file ${path} on this machine`,
+			next: 'give the path of a release archive; {version} in it stands for X.Y.Z, {arch} for amd64, arm64, ppc64le or s390x',
+		});
+	}
+	const wrong = await whyNoArchive(path);
+	if (wrong) {
+		throw new Failure({
+			what: `archive: ${path} cannot be used`,
+			why: wrong,
+			next: `give etcd-v${release.version}-linux-${arch}.tar.gz as it was published`,
+		});
+	}
+	const expected = knownDigest(release, arch);
+	const sha256 = await sha256OfFile(path, signal);
+	if (!isForTools || (expected && sha256 !== expected.sha256))
+		await requireRelease(path, release.version, arch);
+	if (!expected) {
+		warn(`The archive ${path} is used as it is: no checksum is known for etcd ${release.version} on ${arch}, so it is unknown whether ` +
+			`it is the published one. Its SHA-256 is ${sha256}; set archive-sha256 to that once you have compared it.`);
+	}
+	else if (sha256 !== expected.sha256) {
+		throw digestFailure(path, sha256, expected);
+	}
+	return { path, sha256, origin: 'archive' };
 };
 const requireRelease = async (path, version, arch) => {
-    const found = releaseOfFolder(await firstEntryOf(path));
-    if (found && found.version !== version)
-        throw new Failure({
-            what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,
-            next: `to use that release, set version to ${found.version}; otherwise provide the archive of ${version} ({version} in the path stands for each release)`,
-        });
-    if (found && found.arch !== arch)
-        throw new Failure({
-            what: `archive: ${path} is for ${found.arch}, but this run needs ${arch}`,
-            next: `provide the archive for ${arch} ({arch} in the path stands for each architecture)`,
-        });
+	const found = releaseOfFolder(await firstEntryOf(path));
+	if (found && found.version !== version)
+		throw new Failure({
+			what: `archive: ${path} contains etcd ${found.version}, but this run needs ${version}`,
+			next: `to use that release, set version to ${found.version}; otherwise provide the archive of ${version} ({version} in the path stands for each release)`,
+		});
+	if (found && found.arch !== arch)
+		throw new Failure({
+			what: `archive: ${path} is for ${found.arch}, but this run needs ${arch}`,
+			next: `provide the archive for ${arch} ({arch} in the path stands for each architecture)`,
+		});
 };
 const firstEntryOf = async (path) => {
-    const start = await readAll(createReadStream(path, { end: 4095 }));
-    try {
-        return gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1', 0, 100);
-    }
-    catch {
-        return '';
-    }
+	const start = await readAll(createReadStream(path, { end: 4095 }));
+	try {
+		return gunzipSync(start, { finishFlush: constants.Z_SYNC_FLUSH }).toString('latin1', 0, 100);
+	}
+	catch {
+		return '';
+	}
 };
 const obtainFromMirror = async (options) => {
-    const { release, arch, cacheDir, signal, onProgress, limits } = options;
-    const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch);
-    const expected = knownDigest(release, arch) ?? (await fetchMirrorDigest(options));
-    const cached = await findCached(cacheDir, expected.sha256, fileName, signal);
-    if (cached !== undefined)
-        return { path: cached, sha256: expected.sha256, origin: 'cache' };
-    return withPartialFile(cacheDir, async (partial, keep) => {
-        onProgress?.(`Downloading ${publicUrl(url)}`);
-        const { sha256 } = await downloadFile(url, partial, {
-            limits,
-            signal,
-            onProgress: onProgress && makeDownloadLogger(fileName, onProgress),
-            onRetry: onProgress,
-        }).catch((error) => {
-            if (!(error instanceof MissingDownload))
-                throw error;
-            throw error.withFacts({
-                what: `etcd ${release.version} was not found for ${arch}`,
-                why: errorClause(error),
-                next: 'check version and download-base-url',
-            });
-        });
-        if (sha256 !== expected.sha256) {
-            const wrong = await whyNoArchive(partial);
-            throw digestFailure(publicUrl(url), sha256, expected, wrong);
-        }
-        return { path: await keep(sha256, fileName), sha256, origin: 'download' };
-    });
+	const { release, arch, cacheDir, signal, onProgress, limits } = options;
+	const { fileName, url } = releaseArchive(release.downloadBaseUrl, release.version, arch);
+	const expected = knownDigest(release, arch) ?? (await fetchMirrorDigest(options));
+	const cached = await findCached(cacheDir, expected.sha256, fileName, signal);
+	if (cached !== undefined)
+		return { path: cached, sha256: expected.sha256, origin: 'cache' };
+	return withPartialFile(cacheDir, async (partial, keep) => {
+		onProgress?.(`Downloading ${publicUrl(url)}`);
+		const { sha256 } = await downloadFile(url, partial, {
+			limits,
+			signal,
+			onProgress: onProgress && makeDownloadLogger(fileName, onProgress),
+			onRetry: onProgress,
+		}).catch((error) => {
+			if (!(error instanceof MissingDownload))
+				throw error;
+			throw error.withFacts({
+				what: `etcd ${release.version} was not found for ${arch}`,
+				why: errorClause(error),
+				next: 'check version and download-base-url',
+			});
+		});
+		if (sha256 !== expected.sha256) {
+			const wrong = await whyNoArchive(partial);
+			throw digestFailure(publicUrl(url), sha256, expected, wrong);
+		}
+		return { path: await keep(sha256, fileName), sha256, origin: 'download' };
+	});
 };
 const knownDigest = ({ version, archiveSha256 }, arch) => {
-    const given = givenDigest(archiveSha256, version, arch);
-    if (given !== undefined)
-        return { sha256: given, source: 'archive-sha256' };
-    const pinned = pinnedDigest(version, arch);
-    return pinned === undefined
-        ? undefined
-        : { sha256: pinned, source: `the checksum pinned for etcd ${version} on ${arch}` };
+	const given = givenDigest(archiveSha256, version, arch);
+	if (given !== undefined)
+		return { sha256: given, source: 'archive-sha256' };
+	const pinned = pinnedDigest(version, arch);
+	return pinned === undefined
+		? undefined
+		: { sha256: pinned, source: `the checksum pinned for etcd ${version} on ${arch}` };
 };
 const fetchMirrorDigest = async ({ release, arch, warn, ...options }) => {
-    const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
-    const address = publicUrl(sumsUrl);
-    const known = newestPinned(release.version, arch);
-    const what = `no checksum is known for ${fileName}`;
-    const orKnown = known === undefined ? '' : `, or use etcd ${known}`;
-    const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal })).catch((error) => {
-        if (error instanceof MissingDownload) {
-            throw error.withFacts({
-                what: `etcd ${release.version} was not found`,
-                why: errorClause(error),
-                next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
-            });
-        }
-        // The user asked for a release, so the message must explain why this file is needed.
-        throw error instanceof Failure
-            ? error.withFacts({ what, why: `this action has none, and ${errorClause(error)}` })
-            : error;
-    });
-    const sha256 = digestInSums(sums, fileName);
-    if (sha256 === undefined) {
-        const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`;
-        throw new Failure({ what, why: `this action has none, and ${address} does not list it`, next });
-    }
-    warn(`No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
-        'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
-        `To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`);
-    return { sha256, source: address };
+	const { fileName, sumsUrl } = releaseArchive(release.downloadBaseUrl, release.version, arch);
+	const address = publicUrl(sumsUrl);
+	const known = newestPinned(release.version, arch);
+	const what = `no checksum is known for ${fileName}`;
+	const orKnown = known === undefined ? '' : `, or use etcd ${known}`;
+	const sums = await withPartialFile(options.cacheDir, (partial) => downloadText(sumsUrl, partial, { limits: options.limits, signal: options.signal })).catch((error) => {
+		if (error instanceof MissingDownload) {
+			throw error.withFacts({
+				what: `etcd ${release.version} was not found`,
+				why: errorClause(error),
+				next: `check version${orKnown}; if your mirror has no SHA256SUMS, set archive-sha256`,
+			});
+		}
+		// The user asked for a release, so the message must explain why this file is needed.
+		throw error instanceof Failure
+			? error.withFacts({ what, why: `this action has none, and ${errorClause(error)}` })
+			: error;
+	});
+	const sha256 = digestInSums(sums, fileName);
+	if (sha256 === undefined) {
+		const next = `check that etcd ${release.version} exists for ${arch} and set archive-sha256${orKnown}`;
+		throw new Failure({ what, why: `this action has none, and ${address} does not list it`, next });
+	}
+	warn(`No checksum is pinned for etcd ${release.version} on ${arch}, so ${fileName} is checked against ${address} only. That finds ` +
+		'damaged downloads, but not a forged release: anyone who can change the archive there can change that file too. ' +
+		`To be sure, set archive-sha256${known === undefined ? '' : `, or use etcd ${known}, whose checksum is known`}.`);
+	return { sha256, source: address };
 };
 const digestFailure = (what, sha256, expected, why) => new Failure({
-    what: `${what} failed checksum verification`,
-    why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,
-    state: 'it is not used',
-    next: 'check where it comes from; for an archive that you built, set archive-sha256 to its checksum (a checksum ' +
-        'is for one release and architecture: write several as lines of X.Y.Z/ARCH DIGEST)',
+	what: `${what} failed checksum verification`,
+	why: `${why === undefined ? '' : `${why}; `}its SHA-256 is ${sha256}, expected ${expected.sha256} (${expected.source})`,
+	state: 'it is not used',
+	next: 'check where it comes from; for an archive that you built, set archive-sha256 to its checksum (a checksum ' +
+		'is for one release and architecture: write several as lines of X.Y.Z/ARCH DIGEST)',
 });
 
 ;// CONCATENATED MODULE: ./src/run/ending/clean-up.ts
@@ -4596,38 +4596,38 @@ const digestFailure = (what, sha256, expected, why) => new Failure({
 
 const PUBLIC_FOLDER = 'etcd-deploy-public-';
 const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
-    if (!finished) {
-        ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
-            'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
-            `own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`);
-    }
-    const removed = [
-        ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
-        ...(await removePublicFolders(tempDir)),
-    ];
-    ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
+	if (!finished) {
+		ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
+			'connections, at most a minute after the network is lost, and a member whose change was not confirmed is rolled back by its ' +
+			`own host, which also finishes or undoes a move of data. To complete the change, ${RUN_AGAIN}.`);
+	}
+	const removed = [
+		...(await removeUnfinishedCacheFiles(cacheDir, partial)),
+		...(await removePublicFolders(tempDir)),
+	];
+	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removePublicFolders = async (tempDir) => {
-    const left = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
-    for (const name of left)
-        await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
-    return left;
+	const left = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
+	for (const name of left)
+		await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
+	return left;
 };
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
-    const kinds = [
-        { folder: cacheDir, prefix: PARTIALS },
-        { folder: tempDir, prefix: PUBLIC_FOLDER },
-    ];
-    for (const { folder, prefix } of kinds) {
-        const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix));
-        for (const path of names.map((name) => join(folder, name))) {
-            const facts = await stat(path).catch(() => undefined);
-            if (facts === undefined || now.getTime() - facts.mtimeMs < STALE_MS)
-                continue;
-            await rm(path, { recursive: true, force: true }).catch(() => { });
-        }
-    }
+	const kinds = [
+		{ folder: cacheDir, prefix: PARTIALS },
+		{ folder: tempDir, prefix: PUBLIC_FOLDER },
+	];
+	for (const { folder, prefix } of kinds) {
+		const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix));
+		for (const path of names.map((name) => join(folder, name))) {
+			const facts = await stat(path).catch(() => undefined);
+			if (facts === undefined || now.getTime() - facts.mtimeMs < STALE_MS)
+				continue;
+			await rm(path, { recursive: true, force: true }).catch(() => { });
+		}
+	}
 };
 
 ;// CONCATENATED MODULE: ./src/post.ts
@@ -4640,21 +4640,21 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 
 
 const post = async () => {
-    const token = inputText('github-token');
-    const ci = githubCi(makeRedactor([token]));
-    try {
-        await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
-            at: savedState(STATE.at),
-            partial: savedState(STATE.partial),
-            finished: savedState(STATE.finished) !== '',
-        });
-    }
-    catch (error) {
-        ci.warning(`Temporary files could not be removed from this machine: ${failure_errorSentence(error)}`);
-    }
-    const notification = jsonFields(savedState(STATE.notification));
-    if (notification.kind)
-        await notify(notification, { ci, token, env: process.env });
+	const token = inputText('github-token');
+	const ci = githubCi(makeRedactor([token]));
+	try {
+		await cleanUpAfterMainStep(ci, detectPlace('github', process.env), {
+			at: savedState(STATE.at),
+			partial: savedState(STATE.partial),
+			finished: savedState(STATE.finished) !== '',
+		});
+	}
+	catch (error) {
+		ci.warning(`Temporary files could not be removed from this machine: ${failure_errorSentence(error)}`);
+	}
+	const notification = jsonFields(savedState(STATE.notification));
+	if (notification.kind)
+		await notify(notification, { ci, token, env: process.env });
 };
 void post();
 
