@@ -39,9 +39,7 @@ const main = async (): Promise<void> => {
   const [load = 0] = loadavg()
   const wish = readWish(process.argv.slice(2), process.env)
   const hasOperations =
-    [wish.cases, wish.changes, wish.rtts, wish.clientsMb].flat().length > 0 ||
-    wish.restore ||
-    wish.databaseMb > 0
+    [wish.cases, wish.changes, wish.rtts, wish.clientsMb].flat().length > 0 || wish.restore
   const other = await otherBundle(hasOperations ? (wish.against ?? lastRelease(import.meta.dirname)) : 'none')
   try {
     const { write, resume, ...settings } = wish
@@ -71,7 +69,7 @@ const compareOperations = async (
   const hosts = Math.max(
     ...wish.members,
     wish.changes.length > 0 ? 4 : 0,
-    wish.restore || wish.rtts.length + wish.clientsMb.length > 0 || wish.databaseMb > 0 ? 3 : 0,
+    wish.restore || wish.rtts.length + wish.clientsMb.length > 0 ? 3 : 0,
   )
   const lab = await labUp(LAB, hosts)
   const toolCache = await mkdtemp(join(tmpdir(), 'etcd-deploy-bench-'))
@@ -90,7 +88,7 @@ const compareOperations = async (
   print(result)
   const slower = comparisons(result).filter(hasRegressed)
   for (const { title } of slower) console.error(`slower than ${against} by more than its spread: ${title}`)
-  const losses = lossesIn(result.upgrades ?? [])
+  const losses = lossesIn(result.upgrades)
   for (const loss of losses) console.error(`over its limit of 0 during an upgrade: ${loss}`)
   if (slower.length + losses.length > 0) process.exitCode = 1
   return result

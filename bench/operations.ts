@@ -1,6 +1,5 @@
 /** Measures the operations of docs/performance.json, in parts that each start from blank hosts. */
 import type { Lab } from '../lab/lab.js'
-import { rollBigDatabase } from './big-database.js'
 import { type Bundles, bundlesOf } from './bundles.js'
 import { measureCases } from './cases.js'
 import { measureChanges } from './changes.js'
@@ -69,12 +68,6 @@ export const measureOperations = async (
     })
     measured.push(...found.map((one) => ({ ...one, rttMs })))
   }
-  const database =
-    wish.databaseMb > 0
-      ? await part(`database of ${wish.databaseMb} MB`, (bundles) =>
-          rollBigDatabase({ ...common, bundles, doors: straight(lab, 3) }, say),
-        )
-      : []
   const upgrades: Upgrade[] = []
   for (const databaseMb of wish.clientsMb) {
     const name = `upgrade with clients, ${databaseMb} MB`
@@ -90,7 +83,6 @@ export const measureOperations = async (
       stolen: stolenPercent(observed.map(({ ticks }) => ticks)),
     },
     measured,
-    database,
     upgrades,
     changes,
     ...restores,

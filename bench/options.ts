@@ -12,8 +12,6 @@ export interface Wish {
   readonly fleet: readonly FleetCase[]
   /** The simulated round-trip times in milliseconds, each measured with three members. Empty for no delay. */
   readonly rtts: readonly number[]
-  /** The database size for the rolling upgrade with a snapshot; 0 skips that case. */
-  readonly databaseMb: number
   /** The database sizes for the upgrade with clients. */
   readonly clientsMb: readonly number[]
   /** The database sizes for `diagnose`, in ascending order. */
@@ -47,7 +45,6 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
         return Number(word)
       })
   const [rounds = 0] = numbers('BENCH_ROUNDS', '5')
-  const [databaseMb = 0] = numbers('BENCH_DATABASE_MB', long ? '2000' : '0')
   const isAsked = (name: string): boolean => (env['BENCH_CASES'] ?? name).includes(name)
   return {
     cases: (Object.keys(CASES) as Case[]).filter(isAsked),
@@ -57,7 +54,6 @@ export const readWish = (args: readonly string[], env: Environment): Wish => {
     fleet: (Object.keys(FLEET_CASES) as FleetCase[]).filter(isAsked),
     members: [...numbers('BENCH_MEMBERS', long ? '1 3 5 7 9' : '3')].sort((a, b) => a - b),
     rtts: numbers('BENCH_RTT_MS', long ? '0 50 100' : ''),
-    databaseMb,
     clientsMb: isAsked('clients') ? numbers('BENCH_CLIENTS_MB', long ? '0 1000' : '0') : [],
     diagnoseMb: isAsked('diagnose')
       ? numbers('BENCH_DIAGNOSE_MB', long ? '200 2000' : '200').toSorted((a, b) => a - b)

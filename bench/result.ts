@@ -22,9 +22,7 @@ export interface Result {
   /** The revision or directory of the baseline bundle; absent if there was none. */
   readonly against?: string
   readonly measured: readonly Measured[]
-  readonly database: readonly BigRoll[]
-  /** Absent if no upgrade with clients was measured. */
-  readonly upgrades?: readonly Upgrade[]
+  readonly upgrades: readonly Upgrade[]
   /** Absent if membership changes were not measured. */
   readonly changes?: readonly Changed[]
   /** A restore over three members; absent if it was not measured. */
@@ -100,24 +98,6 @@ export interface Measured extends Compared {
    * cases.
    */
   readonly gaps: readonly number[]
-}
-
-/** A rolling upgrade of three members with a large database, under an independent writer that fails over. */
-export interface BigRoll {
-  readonly bundle: 'ours' | 'against'
-  readonly databaseMb: number
-  readonly tookMs: number
-  /** The part that no tool can avoid: the snapshot, and each restart until the member serves again. */
-  readonly unavoidableMs?: number
-  /** The time spent comparing the members' data. */
-  readonly comparingMs?: number
-  /** Longest time without an acknowledged write, as that client saw it. */
-  readonly gapMs: number
-  readonly written: number
-  /** Writes that no member acknowledged. */
-  readonly failed: number
-  /** Acknowledged writes that a member does not have afterwards. */
-  readonly lost: number
 }
 
 /** One round of a snapshot and a patch upgrade of three members. */

@@ -1,9 +1,7 @@
 import { table } from '../script/generators/between.js'
-import type { Bundle } from './bundles.js'
 import { comparisons } from './comparisons.js'
 import { median, ratios, slope, spread, verdict } from './figures.js'
 import {
-  type BigRoll,
   type Case,
   CASES,
   type Changed,
@@ -22,23 +20,14 @@ export const tablesOf = (result: Result): Readonly<Record<TableName, string>> =>
     floor: floorTable(direct, result),
     members: membersTable(direct),
     delay: delayTable(behind),
-    database: databaseTable(result.database, 'ours'),
-    upgrades: upgradeTables(result.upgrades ?? [], result.against),
+    upgrades: upgradeTables(result.upgrades, result.against),
     changes: changesTable(result.changes ?? []),
     downtime: downtimeTable(result.restore?.downtime),
     against: againstTable(result),
   }
 }
 
-export type TableName =
-  | 'floor'
-  | 'members'
-  | 'delay'
-  | 'database'
-  | 'upgrades'
-  | 'changes'
-  | 'downtime'
-  | 'against'
+export type TableName = 'floor' | 'members' | 'delay' | 'upgrades' | 'changes' | 'downtime' | 'against'
 
 const filled = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : table(head, rows)
@@ -111,39 +100,6 @@ const delayTable = (measured: readonly Measured[]): string => {
         Number.isFinite(trips) ? trips.toFixed(0) : '–',
       ]
     }),
-  )
-}
-
-const databaseTable = (rolls: readonly BigRoll[], bundle: Bundle): string => {
-  const own = rolls.filter((roll) => roll.bundle === bundle)
-  const times = (part: 'tookMs' | 'unavoidableMs' | 'comparingMs') => own.flatMap((roll) => roll[part] ?? [])
-  return filled(
-    [
-      'Database (MB)',
-      'Upgrade (s)',
-      'Snapshot and restarts (s)',
-      'Ratio',
-      'Data comparison (s)',
-      'Write gap (ms)',
-      'Writes',
-      'Failed',
-      'Lost',
-    ],
-    own.length === 0
-      ? []
-      : [
-          [
-            spread(own.map(({ databaseMb }) => databaseMb)).replace(/ .*/, ''),
-            seconds(times('tookMs')),
-            seconds(times('unavoidableMs')),
-            spread(ratios(times('tookMs'), times('unavoidableMs')), 2),
-            seconds(times('comparingMs')),
-            spread(own.map(({ gapMs }) => gapMs)),
-            ...(['written', 'failed', 'lost'] as const).map((what) =>
-              String(own.reduce((sum, roll) => sum + roll[what], 0)),
-            ),
-          ],
-        ],
   )
 }
 

@@ -19,7 +19,7 @@ const ofAllClients =
     sum([all, ...one].map((client) => client[name]))
 
 /** Milliseconds in each round. */
-const UPGRADE_TIMES = {
+export const UPGRADE_TIMES = {
   'Whole upgrade': ({ tookMs }) => tookMs,
   'Member unavailable': ({ unavailableMs }) => Math.max(...unavailableMs),
   'Write gap, all endpoints': ({ all }) => all.gapMs,
@@ -41,14 +41,17 @@ const COUNTS = { 'Writes, all endpoints': ({ all }) => all.written, ...LOSSES } 
   Figure
 >
 
-const roundsOf = (upgrades: readonly Upgrade[], by: Upgrade['by'], databaseMb: number): readonly Upgrade[] =>
-  upgrades.filter((round) => round.by === by && round.databaseMb === databaseMb)
+export const roundsOf = (
+  upgrades: readonly Upgrade[],
+  by: Upgrade['by'],
+  databaseMb: number,
+): readonly Upgrade[] => upgrades.filter((round) => round.by === by && round.databaseMb === databaseMb)
 
-const databaseSizesIn = (upgrades: readonly Upgrade[]): readonly number[] => [
+export const databaseSizesIn = (upgrades: readonly Upgrade[]): readonly number[] => [
   ...new Set(upgrades.map(({ databaseMb }) => databaseMb)),
 ]
 
-const describeDatabase = (databaseMb: number): string =>
+export const describeDatabase = (databaseMb: number): string =>
   databaseMb === 0 ? 'small database' : `${databaseMb} MB database`
 
 /** Returns a table for each database size. Times are `median (min-max)`, and counts are totals. */

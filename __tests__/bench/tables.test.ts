@@ -4,6 +4,7 @@ import type { Measured, Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
 import { withBenchmarks, withHeadline, withPerformance } from '../../script/generators/performance-page.js'
 import { textOf } from '../docs/pages.js'
+import { upgrade } from './upgrade.fixture.js'
 
 const one = (more: Partial<Measured>): Measured => ({
   case: 'nothing',
@@ -33,30 +34,11 @@ const result: Result = {
     one({ rttMs: 0, ours: [700] }),
     one({ rttMs: 100, ours: [2700] }),
   ],
-  database: [
-    {
-      bundle: 'ours',
-      databaseMb: 500,
-      tookMs: 20_000,
-      unavoidableMs: 10_000,
-      comparingMs: 5000,
-      gapMs: 100,
-      written: 10,
-      failed: 1,
-      lost: 0,
-    },
-    { bundle: 'against', databaseMb: 500, tookMs: 40_000, gapMs: 900, written: 20, failed: 9, lost: 9 },
-    {
-      bundle: 'ours',
-      databaseMb: 500,
-      tookMs: 22_000,
-      unavoidableMs: 20_000,
-      comparingMs: 1000,
-      gapMs: 300,
-      written: 11,
-      failed: 2,
-      lost: 0,
-    },
+  upgrades: [
+    upgrade('ours', 900, { gapMs: 60 }),
+    upgrade('against', 9000, { gapMs: 700 }),
+    upgrade('ours', 1300, { gapMs: 80 }),
+    { ...upgrade('ours', 6000), databaseMb: 500 },
   ],
   changes: [{ change: 'add', ours: [6000, 8000], floor: [3000, 4000], gaps: [40, 60], floorGaps: [30] }],
 }
@@ -81,12 +63,6 @@ describe('the benchmark tables', () => {
     expect(rowsOf(tables.delay)).toEqual(['| run with nothing to change | 0.70 | 2.70 | 20 |'])
   })
 
-  it("add up the client writes during the current build's rolling upgrades", () => {
-    expect(rowsOf(tables.database)).toEqual([
-      '| 500 | 21.00 (20.00-22.00) | 15.00 (10.00-20.00) | 1.55 (1.10-2.00) | 3.00 (1.00-5.00) | 200 (100-300) | 21 | 3 | 0 |',
-    ])
-  })
-
   it('compare each membership change with the manual procedure', () => {
     expect(rowsOf(tables.changes)).toEqual([
       '| add a member | 7.00 (6.00-8.00) | 3.50 (3.00-4.00) | 2.00 (2.00-2.00) | 50 (40-60) | 30 |',
@@ -96,7 +72,7 @@ describe('the benchmark tables', () => {
   it('compare with another build of the action if one was measured', () => {
     expect(rowsOf(tables.against)).toEqual([
       '| rolling upgrade, soak 0, 3 members | 1.00 (0.90-1.20) | 0.50 (0.45-0.60) | 2.00 (2.00-2.00) | too few rounds | 102 / 119 | 45 / 70 |',
-      '| roll with a big database | 21.00 (20.00-22.00) | 40.00 | 0.50 | too few rounds | – | 200 / 900 |',
+      '| upgrade with clients, small database | 20.00 (20.00-20.00) | 20.00 | 1.00 | too few rounds | – | 70 / 700 |',
     ])
   })
 })
@@ -117,6 +93,13 @@ it('the README headline requires a benchmark with three members', () => {
   expect(() => withHeadline(page, { ...result, measured: [] }, 'en')).toThrow('with three members')
 })
 
+it("the README headline shows the current build's worst round with clients, and requires one", () => {
+  const complete = { ...result, measured: [one({}), one({ case: 'fresh' })] }
+  const page = textOf('README.md')
+  expect(withHeadline(page, complete, 'en')).toMatch(/unavailable for at most 1\.3 s, .* at most 80 ms/)
+  expect(() => withHeadline(page, { ...complete, upgrades: [] }, 'en')).toThrow('no upgrade with clients')
+})
+
 describe('the performance page', () => {
   const page = withPerformance(textOf('docs/performance.md'), result)
 
@@ -132,22 +115,24 @@ describe('the performance page', () => {
         '| 3 members | 45 ms | 50 ms |',
         '| 1 member | 450 ms | 500 ms |',
         '| 3 members, 50 ms round trip from the runner | 210 ms | 230 ms |',
-        '| 3 members, 500 MB database | 200 ms | 300 ms |',
       ].join('\n'),
     )
+  })
+
+  it('lists what clients noticed at each database size', () => {
+    expect(page).toContain('| Member unavailable | 1.1 s | 1.3 s | 6.0 s | 6.0 s |\n')
   })
 
   it("contains each figure of the README's headline", () => {
     const [headline = ''] = /<!-- figures:[^]*<!-- \/figures/.exec(textOf('README.md')) ?? []
     const figures = headline.match(/[\d.]+ m?s\b/g) ?? []
-    expect(figures).toHaveLength(4)
+    expect(figures).toHaveLength(5)
     for (const figure of figures) expect(textOf('docs/performance.md')).toContain(`| ${figure} |`)
   })
 })
 
-it("the benchmarks page counts only the current build's rounds with the large database", () => {
-  const page = textOf('docs/develop/benchmarks.md')
-  expect(withBenchmarks(page, { ...result, database: result.database.slice(0, 2) })).toContain(
-    'This table comes from 1 round,',
+it('the benchmarks page compares the upgrade with clients with the other build', () => {
+  expect(withBenchmarks(textOf('docs/develop/benchmarks.md'), result)).toContain(
+    '| Member unavailable (s) | 1.10 (0.90-1.30) | – | 9.00 | 0.10 |',
   )
 })

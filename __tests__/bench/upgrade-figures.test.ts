@@ -1,19 +1,7 @@
 import { expect, it } from 'vitest'
 import { longestGap } from '../../bench/figures.js'
-import type { Upgrade } from '../../bench/result.js'
 import { lossesIn, upgradeTables } from '../../bench/upgrade-figures.js'
-
-const CLIENT = { gapMs: 100, written: 10, failed: 0, watchDelayMs: 50, missedEvents: 0, lostLeases: 0 }
-
-const upgrade = (by: Upgrade['by'], unavailableMs: number, all = {}): Upgrade => ({
-  by,
-  databaseMb: 0,
-  tookMs: 20_000,
-  unavailableMs: [500, unavailableMs, 600],
-  all: { ...CLIENT, ...all },
-  one: [CLIENT, { ...CLIENT, gapMs: 2000, failed: 7 }],
-  lostWrites: 0,
-})
+import { upgrade } from './upgrade.fixture.js'
 
 const UPGRADES = [
   upgrade('floor', 9000),

@@ -1,6 +1,7 @@
 import { median } from '../../bench/figures.js'
 import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
+import { databaseSizesIn, describeDatabase, roundsOf, UPGRADE_TIMES } from '../../bench/upgrade-figures.js'
 import { count } from '../../src/text.js'
 import { between, table } from './between.js'
 import { type Line, lineChart } from './line-chart.js'
@@ -12,31 +13,29 @@ const fill = (page: string, sections: Readonly<Record<string, string>>): string 
 
 /** Fills in the tables of docs/performance.md. Throws if a marker is missing. */
 export const withPerformance = (page: string, result: Result): string =>
-  fill(page, { durations: durationTable(result), gaps: writeGapTable(result), setup: setup(result) })
+  fill(page, {
+    durations: durationTable(result),
+    clients: clientsTable(result),
+    gaps: writeGapTable(result),
+    setup: setup(result),
+  })
 
 /** Fills in the tables of docs/develop/benchmarks.md. Throws if a marker is missing. */
 export const withBenchmarks = (page: string, result: Result): string => {
   // The other sizes are in the chart.
   const measured = result.measured.filter(({ members }) => members === 3)
-  const { floor, delay, changes, downtime, database } = tablesOf({ ...result, measured })
-  const rounds = count(result.database.filter(({ bundle }) => bundle === 'ours').length, 'round')
-  return fill(page, {
-    floor,
-    delay,
-    changes,
-    downtime,
-    database: database && `${database}\n\nThis table comes from ${rounds}, and the write counts are totals.`,
-  })
+  const { floor, delay, changes, downtime, upgrades } = tablesOf({ ...result, measured })
+  return fill(page, { floor, delay, changes, downtime, upgrades })
 }
 
-const medianSeconds = ({ ours }: Measured): string => (median(ours) / 1000).toFixed(1)
+const medianSeconds = ({ ours }: Measured): string => `${(median(ours) / 1000).toFixed(1)} s`
 
 const durationTable = ({ measured }: Result): string => {
   const direct = measured.filter(({ rttMs }) => rttMs === undefined)
   const sizes = [...new Set(direct.map(({ members }) => members))]
   const cell = (name: string, size: number): string => {
     const found = direct.find((one) => one.case === name && one.members === size)
-    return found ? `${medianSeconds(found)} s` : '–'
+    return found ? medianSeconds(found) : '–'
   }
   return table(
     ['Operation', ...sizes.map((size) => count(size, 'member'))],
@@ -44,44 +43,54 @@ const durationTable = ({ measured }: Result): string => {
   )
 }
 
-const writeGapTable = ({ measured, database }: Result): string => {
-  const row = (cluster: string, gaps: readonly number[]): readonly string[] => [
-    cluster,
-    ...[median(gaps), Math.max(...gaps)].map((gap) => `${gap.toFixed(0)} ms`),
-  ]
-  // A delay of 0 ms only measures the overhead of the proxy.
-  const rolls = measured.filter((one) => one.case === 'roll' && one.rttMs !== 0)
-  const large = database.filter(({ bundle }) => bundle === 'ours')
+const time = (ms: number): string => (ms < 1000 ? `${ms.toFixed(0)} ms` : `${(ms / 1000).toFixed(1)} s`)
+
+const medianAndLongest = (times: readonly number[]): readonly string[] =>
+  [median(times), Math.max(...times)].map(time)
+
+const clientsTable = ({ upgrades }: Result): string => {
+  const sizes = databaseSizesIn(upgrades)
   return table(
-    ['Cluster', 'Median', 'Longest'],
-    [
-      ...rolls.map(({ members, rttMs, gaps }) =>
-        row(`${count(members, 'member')}${rttMs ? `, ${rttMs} ms round trip from the runner` : ''}`, gaps),
-      ),
-      ...(large[0]
-        ? [
-            row(
-              `3 members, ${large[0].databaseMb} MB database`,
-              large.map(({ gapMs }) => gapMs),
-            ),
-          ]
-        : []),
-    ],
+    ['Three members', ...sizes.flatMap((size) => [`Median, ${describeDatabase(size)}`, 'Longest'])],
+    Object.entries(UPGRADE_TIMES).map(([title, figure]) => [
+      title,
+      ...sizes.flatMap((size) => medianAndLongest(roundsOf(upgrades, 'ours', size).map(figure))),
+    ]),
   )
 }
 
-/** The headline figures in a sentence, for each language that has a README. */
+const writeGapTable = ({ measured }: Result): string =>
+  table(
+    ['Cluster', 'Median', 'Longest'],
+    measured
+      // A delay of 0 ms only measures the overhead of the proxy.
+      .filter((one) => one.case === 'roll' && one.rttMs !== 0)
+      .map(({ members, rttMs, gaps }) => [
+        `${count(members, 'member')}${rttMs ? `, ${rttMs} ms round trip from the runner` : ''}`,
+        ...medianAndLongest(gaps),
+      ]),
+  )
+
+type Headline = Readonly<Record<'fresh' | 'nothing' | 'upgrade' | 'unavailable' | 'gap', string>>
+
+/** The sentences with the headline figures, for each language that has a README. */
 const HEADLINES = {
-  en: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `With three members, a new cluster takes ${fresh} s, and a run with nothing to change takes ${nothing} s.\nA patch upgrade takes ${roll} s, not counting the time that it watches each restarted member (\`soak\`). Writes paused for at most ${gap} ms.`,
-  zh: (fresh: string, nothing: string, roll: string, gap: string): string =>
-    `三个成员时，新建集群需要 ${fresh} 秒，无需改动的运行需要 ${nothing} 秒。\n补丁版本升级共需 ${roll} 秒，另加每个成员一次 \`soak\` 等待；写入中断最长为 ${gap} 毫秒。`,
+  en: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
+    `With three members and a small database, a new cluster takes ${fresh}, and a run with nothing to change takes ${nothing}.`,
+    `While clients write, watch and hold leases, a patch upgrade takes ${upgrade}, plus the time that it observes each restarted member (\`soak\`).`,
+    `Each member was unavailable for at most ${unavailable}, and the writes of a client with all endpoints paused for at most ${gap}.`,
+  ],
+  zh: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
+    `三个成员且数据库较小时，新建集群需要 ${fresh}，无需改动的运行需要 ${nothing}。`,
+    `在客户端持续写入、watch 并持有租约时，补丁版本升级共需 ${upgrade}，另加每个成员一次 \`soak\` 等待。`,
+    `每个成员不可用的时间最长为 ${unavailable}；配置了全部端点的客户端，写入中断最长为 ${gap}。`,
+  ],
 } as const
 
 /** Fills in the headline figures between a README's markers. Throws if a marker or a figure is missing. */
 export const withHeadline = (
   page: string,
-  { measured }: Result,
+  { measured, upgrades }: Result,
   language: keyof typeof HEADLINES,
 ): string => {
   const ofThree = (name: Case): Measured => {
@@ -89,14 +98,16 @@ export const withHeadline = (
     if (found === undefined) throw new Error(`nothing was measured of ${name} with three members`)
     return found
   }
-  const seconds = (name: Case): string => medianSeconds(ofThree(name))
-  const gap = Math.max(...ofThree('roll').gaps).toFixed(0)
-  return between(
-    page,
-    'figures',
-    MADE,
-    HEADLINES[language](seconds('fresh'), seconds('nothing'), seconds('roll'), gap),
-  )
+  const rounds = roundsOf(upgrades, 'ours', 0)
+  if (rounds.length === 0) throw new Error('no upgrade with clients and a small database was measured')
+  const sentences = HEADLINES[language]({
+    fresh: medianSeconds(ofThree('fresh')),
+    nothing: medianSeconds(ofThree('nothing')),
+    upgrade: time(median(rounds.map(UPGRADE_TIMES['Whole upgrade']))),
+    unavailable: time(Math.max(...rounds.map(UPGRADE_TIMES['Member unavailable']))),
+    gap: time(Math.max(...rounds.map(UPGRADE_TIMES['Write gap, all endpoints']))),
+  })
+  return between(page, 'figures', MADE, sentences.join('\n'))
 }
 
 const setup = ({ date, machine, versions, rounds }: Result): string =>
