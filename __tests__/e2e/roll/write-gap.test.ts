@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { delayed } from '../../../bench/ssh-routes.js'
 import { clusterAtWork } from '../support/cluster-at-work.js'
 import { reportOf } from '../support/findings.js'
-import { OLD, VERSION } from '../support/lab.js'
+import { OLD, RELEASES_THERE, VERSION } from '../support/lab.js'
 import { passed } from '../support/shape.js'
 
 /** At this rate, the SSH window of one upload holds four seconds of data. */
@@ -11,6 +11,8 @@ const BYTES_PER_MS = 500
 test("an upload that fills the runner's slow link causes neither a write gap nor a failed write", async () => {
   const cluster = await clusterAtWork(3, OLD)
   onTestFinished(cluster.leave)
+  // The hosts keep the releases of earlier tests, and would then need no upload.
+  await cluster.onAll(`rm -rf ${RELEASES_THERE}/v${VERSION}-*`)
   const route = await delayed(cluster.lab, 3, 0, undefined, BYTES_PER_MS)
   onTestFinished(() => route.close())
   const result = await cluster.go(VERSION, await route.inputs(VERSION))

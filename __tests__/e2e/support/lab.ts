@@ -73,7 +73,7 @@ export const labOfKind = async (kind: string, hosts: number, systems?: readonly 
 }
 
 /** Where a host keeps uploaded releases. Uploading and unpacking one costs more than a second of CPU. */
-const RELEASES_THERE = '/opt/kube/bin/.etcd'
+export const RELEASES_THERE = '/opt/kube/bin/.etcd'
 
 const reset = async (lab: Lab, how: '--keep' | '--spare', hosts: readonly number[]): Promise<void> => {
   const numbers = hosts.length > 0 ? hosts.map(String) : ['all']
