@@ -8,7 +8,7 @@ import { clientCertificate } from '../__tests__/e2e/support/openssl.js'
 import { readBack } from '../__tests__/e2e/support/writers.js'
 import { fetchBinaries, type Lab } from '../lab/lab.js'
 import { watchAvailability } from './availability.js'
-import { type EtcdClient, pollFor, startEtcdClient } from './etcd-client.js'
+import { type ClientSetup, type EtcdClient, pollFor, startEtcdClient } from './etcd-client.js'
 import { longestGap } from './figures.js'
 
 const WRITE_EVERY_MS = { all: 20, one: 100 } as const
@@ -40,9 +40,7 @@ export interface Felt {
   readonly lostWrites: number
 }
 
-export interface ClientsSetting {
-  /** The directory with etcd and etcdctl. */
-  readonly binaries: string
+export interface ClientsSetting extends Pick<ClientSetup, 'binaries' | 'watchRetries'> {
   readonly addresses: readonly string[]
   readonly tls: ClientTls
 }
@@ -68,14 +66,19 @@ export const withClients = async <T>(
   setting: ClientsSetting,
   work: () => Promise<T>,
 ): Promise<{ readonly result: T; readonly felt: Felt }> => {
-  const { binaries, addresses, tls } = setting
+  const { binaries, watchRetries, addresses, tls } = setting
   const prefix = `${randomUUID()}/`
   const endpoints = addresses.map((address) => `https://${address}:2379`)
   const directory = await mkdtemp(join(tmpdir(), 'etcd-deploy-clients-'))
   const clients: EtcdClient[] = []
   try {
     // Every client watches the keys of the client with all endpoints, which writes throughout.
-    const setup = { binaries, tlsFlags: await writeTlsFiles(directory, tls), watched: `${prefix}0/` }
+    const setup = {
+      binaries,
+      watchRetries,
+      tlsFlags: await writeTlsFiles(directory, tls),
+      watched: `${prefix}0/`,
+    }
     for (const own of [endpoints, ...endpoints.map((endpoint) => [endpoint])])
       clients.push(await startEtcdClient(setup, own))
     await awaitWatches(clients, `${setup.watched}ready`)

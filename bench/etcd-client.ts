@@ -26,6 +26,8 @@ export interface ClientSetup {
   readonly tlsFlags: readonly string[]
   /** The prefix that the client watches. */
   readonly watched: string
+  /** How often the client reopens a watch that ends with an error. By default, it misses all later events. */
+  readonly watchRetries?: number | undefined
 }
 
 export interface EtcdClient {
@@ -58,7 +60,7 @@ const portOf = async ({ pid }: ChildProcess): Promise<string | undefined> => {
 }
 
 export const startEtcdClient = async (
-  { binaries, tlsFlags, watched }: ClientSetup,
+  { binaries, tlsFlags, watched, watchRetries = 0 }: ClientSetup,
   endpoints: readonly string[],
 ): Promise<EtcdClient> => {
   const flags = [`--endpoints=${endpoints.join(',')}`, ...tlsFlags]
@@ -78,9 +80,16 @@ export const startEtcdClient = async (
     const [, lease = ''] = (await etcdctl('lease', 'grant', String(LEASE_SECONDS))).split(' ')
     start('etcdctl', ['lease', 'keep-alive', lease], 'ignore')
     const deliveredAt = new Map<string, number>()
-    createInterface(start('etcdctl', ['watch', '--prefix', watched], 'pipe').stdout!).on('line', (line) => {
-      if (line.startsWith(watched)) deliveredAt.set(line, performance.now())
-    })
+    const watch = (retries: number, ...from: readonly string[]): void => {
+      const child = start('etcdctl', ['watch', '--prefix', watched, ...from], 'pipe')
+      createInterface(child.stdout!).on('line', (line) => {
+        if (line.startsWith(watched) && !deliveredAt.has(line)) deliveredAt.set(line, performance.now())
+      })
+      child.on('exit', () => {
+        if (retries > 0 && !child.killed) watch(retries - 1, '--rev=1')
+      })
+    }
+    watch(watchRetries)
     const proxy = start('etcd', PROXY, 'ignore')
     const port = await pollFor(() => portOf(proxy), START_MS)
     if (port === undefined) throw new Error('etcd grpc-proxy did not start to listen')

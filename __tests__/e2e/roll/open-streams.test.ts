@@ -47,6 +47,8 @@ const openWatch = async ({ client }: AtWork, address: string) => {
 
 for (const version of RELEASES.filter((one) => !missing.includes(one)))
   describe(`a restart of etcd ${version} with open watches`, longUnless(version === VERSION), () => {
+    // 3.4.23 closes all connections as soon as it is stopped, so there is no wait to shorten.
+    const waitsForRequests = version !== OLD
     let cluster: AtWork
     beforeAll(async () => {
       cluster = await clusterAtWork(3, version)
@@ -56,16 +58,21 @@ for (const version of RELEASES.filter((one) => !missing.includes(one)))
     test('closes the watches early, and clients miss no event and keep their leases', async () => {
       const { addresses, lab } = cluster
       const watches = await Promise.all(addresses.map((address) => openWatch(cluster, address)))
-      const { result, felt } = await withClients(await prepareClients(lab, 3, VERSION), () =>
+      // When etcd cuts a watch itself, its client library sometimes gives up; see docs/runs.md.
+      const clients = { ...(await prepareClients(lab, 3, VERSION)), watchRetries: waitsForRequests ? 0 : 10 }
+      const { result, felt } = await withClients(clients, () =>
         cluster.go(version, { 'etcd-args': '--max-txn-ops=200', snapshot: 'always' }),
       )
       passed(result)
-      expect(await Promise.all(watches.map(({ ending }) => ending))).toEqual(['reset', 'reset', 'reset'])
+      expect(await Promise.all(watches.map(({ ending }) => ending))).toEqual(
+        Array(3).fill(waitsForRequests ? 'reset' : 'ended'),
+      )
       expect(felt.lostWrites).toBe(0)
       for (const client of [felt.all, ...felt.one])
         expect(client).toMatchObject({ missedEvents: 0, lostLeases: 0 })
     })
 
+    if (!waitsForRequests) return
     test('first lets a slow request finish, and etcd exits cleanly', async () => {
       const { lab, addresses, client } = cluster
       const host = (await cluster.leaderNow()) === 1 ? 2 : 1
