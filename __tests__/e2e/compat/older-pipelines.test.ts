@@ -5,6 +5,7 @@ import { parseAllDocuments } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { run } from '../../../lab/runner.js'
 import { variableOf } from '../../../src/inputs/table.js'
+import { published } from '../../../src/report/publish.js'
 import { longUnless } from '../../long.js'
 import { asGitlab, bySourcing, type ElsewhereResult, startElsewhere } from '../support/elsewhere.js'
 import { fieldsIn } from '../support/json-fields.js'
@@ -103,6 +104,12 @@ const workOf = ({ outputs }: Result): string => (outputs['plan-digest'] ?? '').s
 /** Before 2ecca42e, a new cluster's peer port was open to clients. Only equal units give equal digests. */
 const OPEN_PEER_PORT = { 'etcd-args': '--peer-cert-allowed-cn=' }
 
+/**
+ * A report has this field only if a member's responses happened to arrive together, so two runs can differ.
+ * It counts as kept if today's report would publish it.
+ */
+const TIMING_DEPENDENT = { status: { members: [{ isLatencyUpperBound: true }] } }
+
 const resultsToday = new Map<string, ReadonlyMap<string, Result>>()
 
 /**
@@ -148,7 +155,7 @@ for (const { revision, system } of CASES) {
         expect.soft(workOf(now) === workOf(then), `same work in the digest of ${job}`).toBe(!hasNewDigest)
         expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
         if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
-        const fields = new Set(fieldsIn(now.report))
+        const fields = new Set([...fieldsIn(now.report), ...fieldsIn(published('Report', TIMING_DEPENDENT))])
         const lost = fieldsIn(then.report).filter((field) => !fields.has(field))
         expect.soft(lost, `report of ${job}`).toEqual([])
       }
