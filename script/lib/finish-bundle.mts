@@ -3,8 +3,7 @@ import './uncaught-errors.js'
 import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { withoutDocComments } from './doc-comments.js'
-import { withTabs } from './indentation.js'
+import { compactCode } from './compact-code.js'
 
 const [directory = ''] = process.argv.slice(2)
 
@@ -12,8 +11,7 @@ const [directory = ''] = process.argv.slice(2)
 const toAscii = (code: string): string =>
   code.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 
-const finished = (name: string): string =>
-  toAscii(withTabs(withoutDocComments(readFileSync(join(directory, name), 'utf8'))))
+const finished = (name: string): string => toAscii(compactCode(readFileSync(join(directory, name), 'utf8')))
 
 writeFileSync(join(directory, 'post.js'), finished('post.js'))
 
