@@ -123,6 +123,14 @@ describe('the performance page', () => {
     expect(page).toContain('| Member unavailable | 1.1 s | 1.3 s | 6.0 s | 6.0 s |\n')
   })
 
+  it('states that clients lost nothing only if the measurements show that', () => {
+    expect(page).toContain('No client lost a lease')
+    const withLoss = withPerformance(page, { ...result, upgrades: [upgrade('ours', 900, { lostLeases: 1 })] })
+    expect(withLoss).toContain('Lost leases: 1.')
+    expect(withLoss).not.toContain('No client lost')
+    expect(withPerformance(page, { ...result, upgrades: [] })).not.toContain('No client lost')
+  })
+
   it("contains each figure of the README's headline", () => {
     const [headline = ''] = /<!-- figures:[^]*<!-- \/figures/.exec(textOf('README.md')) ?? []
     const figures = headline.match(/[\d.]+ m?s\b/g) ?? []
@@ -134,5 +142,15 @@ describe('the performance page', () => {
 it('the benchmarks page compares the upgrade with clients with the other build', () => {
   expect(withBenchmarks(textOf('docs/develop/benchmarks.md'), result)).toContain(
     '| Member unavailable (s) | 1.10 (0.90-1.30) | – | 9.00 | 0.10 |',
+  )
+})
+
+it('the benchmarks page compares time and memory with the other build, and lists the regressions', () => {
+  const slower = one({ members: 5, ours: Array(5).fill(120), against: Array(5).fill(100) })
+  const measured = [...result.measured, slower]
+  const page = withBenchmarks(textOf('docs/develop/benchmarks.md'), { ...result, measured })
+  expect(page).toContain('| rolling upgrade, soak 0 | 2.00 (2.00-2.00) | 102 (100-104) | 119 (118-120) |\n')
+  expect(page).toContain(
+    'Regressions: 1 of 3 compared cases.\n\n- run with nothing to change, 5 members: 1.20 (1.20-1.20)\n',
   )
 })

@@ -1,8 +1,16 @@
-import { median } from '../../bench/figures.js'
+import { comparisons, hasRegressed } from '../../bench/comparisons.js'
+import { median, ratios, spread } from '../../bench/figures.js'
 import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
-import { databaseSizesIn, describeDatabase, roundsOf, UPGRADE_TIMES } from '../../bench/upgrade-figures.js'
+import {
+  databaseSizesIn,
+  describeDatabase,
+  lossesIn,
+  roundsOf,
+  UPGRADE_TIMES,
+} from '../../bench/upgrade-figures.js'
 import { count } from '../../src/text.js'
+import { formatDuration } from '../../src/time/format.js'
 import { between, table } from './between.js'
 import { type Line, lineChart } from './line-chart.js'
 
@@ -15,7 +23,7 @@ const fill = (page: string, sections: Readonly<Record<string, string>>): string 
 export const withPerformance = (page: string, result: Result): string =>
   fill(page, {
     durations: durationTable(result),
-    clients: clientsTable(result),
+    clients: `${clientsTable(result)}\n\n${describeLosses(result)}`,
     gaps: writeGapTable(result),
     setup: setup(result),
   })
@@ -25,7 +33,39 @@ export const withBenchmarks = (page: string, result: Result): string => {
   // The other sizes are in the chart.
   const measured = result.measured.filter(({ members }) => members === 3)
   const { floor, delay, changes, downtime, upgrades } = tablesOf({ ...result, measured })
-  return fill(page, { floor, delay, changes, downtime, upgrades })
+  return fill(page, { against: comparison(result), floor, delay, changes, downtime, upgrades })
+}
+
+const comparison = (result: Result): string => {
+  const compared = comparisons(result)
+  if (compared.length === 0) return 'No other release was measured.'
+  const rows = result.measured
+    .filter(({ members, rttMs, against }) => members === 3 && rttMs === undefined && against.length > 0)
+    .map(({ case: name, ours, against, peakMib }) => [
+      CASES[name],
+      spread(ratios(ours, against), 2),
+      spread(peakMib?.ours ?? []),
+      spread(peakMib?.against ?? []),
+    ])
+  const other = result.against ?? 'the other bundle'
+  const regressions = compared
+    .filter(hasRegressed)
+    .map(({ title, ours, against }) => `- ${title}: ${spread(ratios(ours, against), 2)}`)
+  return [
+    table(
+      [
+        'Three members, without clients',
+        `Time, relative to ${other}`,
+        'Peak memory (MiB)',
+        `In ${other} (MiB)`,
+      ],
+      rows,
+    ),
+    `Regressions: ${regressions.length} of ${count(compared.length, 'compared case')}.`,
+    regressions.join('\n'),
+  ]
+    .join('\n\n')
+    .trimEnd()
 }
 
 const medianSeconds = ({ ours }: Measured): string => `${(median(ours) / 1000).toFixed(1)} s`
@@ -43,10 +83,8 @@ const durationTable = ({ measured }: Result): string => {
   )
 }
 
-const time = (ms: number): string => (ms < 1000 ? `${ms.toFixed(0)} ms` : `${(ms / 1000).toFixed(1)} s`)
-
 const medianAndLongest = (times: readonly number[]): readonly string[] =>
-  [median(times), Math.max(...times)].map(time)
+  [median(times), Math.max(...times)].map(formatDuration)
 
 const clientsTable = ({ upgrades }: Result): string => {
   const sizes = databaseSizesIn(upgrades)
@@ -57,6 +95,14 @@ const clientsTable = ({ upgrades }: Result): string => {
       ...sizes.flatMap((size) => medianAndLongest(roundsOf(upgrades, 'ours', size).map(figure))),
     ]),
   )
+}
+
+const describeLosses = ({ upgrades }: Result): string => {
+  if (upgrades.length === 0) return 'No upgrade with clients was measured.'
+  const losses = lossesIn(upgrades)
+  return losses.length === 0
+    ? 'No client lost a lease, a watch event or an acknowledged write, and no write of the client with all endpoints failed.'
+    : `Clients had these losses over all rounds. ${losses.join('. ')}.`
 }
 
 const writeGapTable = ({ measured }: Result): string =>
@@ -103,9 +149,9 @@ export const withHeadline = (
   const sentences = HEADLINES[language]({
     fresh: medianSeconds(ofThree('fresh')),
     nothing: medianSeconds(ofThree('nothing')),
-    upgrade: time(median(rounds.map(UPGRADE_TIMES['Whole upgrade']))),
-    unavailable: time(Math.max(...rounds.map(UPGRADE_TIMES['Member unavailable']))),
-    gap: time(Math.max(...rounds.map(UPGRADE_TIMES['Write gap, all endpoints']))),
+    upgrade: formatDuration(median(rounds.map(UPGRADE_TIMES['Whole upgrade']))),
+    unavailable: formatDuration(Math.max(...rounds.map(UPGRADE_TIMES['Member unavailable']))),
+    gap: formatDuration(Math.max(...rounds.map(UPGRADE_TIMES['Write gap, all endpoints']))),
   })
   return between(page, 'figures', MADE, sentences.join('\n'))
 }
