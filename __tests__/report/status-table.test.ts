@@ -203,6 +203,17 @@ it('the report contains the data of the status table', () => {
 })
 
 it.each([
+  ['reads', undefined, ' 1.5 ms'],
+  ['batch', true, '<1.5 ms'],
+  ['etcdctl', true, '<1.5 ms'],
+  ['request', true, '<1.5 ms'],
+] as const)('a latency measured by %s has isLatencyUpperBound %s', (latencyMethod, isUpperBound, cell) => {
+  const result = checked({ endpoints: [up(1, { latencyMs: 1.5, latencyMethod })] })
+  expect(reportDocument(result).status!.members[0]!.isLatencyUpperBound).toBe(isUpperBound)
+  expect(shown(result)).toContain(cell)
+})
+
+it.each([
   [0, '0 B'],
   [20_480, '20 KiB'],
   [1023 * 1024, '1 MiB'],
