@@ -64,9 +64,9 @@ const testForm = (name: FormName): void => {
   })
 
   test('init writes a workflow with an empty plan, and mentions CA secrets only if the cluster has a CA', async () => {
-    const { stdout, workflow } = await init()
+    const { stdout, steps, workflow } = await init()
     expect(stdout).toContain('its plan is empty')
-    for (const text of [stdout, workflow]) expect(/CA_CERT|CA_KEY/.test(text)).toBe(tls === undefined)
+    for (const text of [steps, workflow]) expect(/CA_CERT|CA_KEY/.test(text)).toBe(tls === undefined)
   })
 
   if (tls !== undefined && !isSingle) {

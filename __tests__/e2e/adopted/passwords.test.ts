@@ -112,13 +112,13 @@ describe.each<[string, FormName, string]>([
   test('init writes a workflow that takes the password from a secret', async () => {
     const init = (env: object) => initFor(lab, cluster.inputs['hosts'], env)
     await expect(init({})).rejects.toThrow('set etcd-user and etcd-password')
-    const { stdout, file, workflow } = await init({
+    const { steps, file, workflow } = await init({
       ETCD_DEPLOY_ETCD_USER: 'root',
       ETCD_DEPLOY_ETCD_PASSWORD: PASSWORD,
     })
-    expect(stdout).toContain('gh secret set ETCD_PASSWORD')
+    expect(steps).toContain('gh secret set ETCD_PASSWORD')
     expect(file).toContain('etcd-user: root\n')
-    expect(file).not.toContain(PASSWORD)
+    for (const text of [file, steps]) expect(text).not.toContain(PASSWORD)
     expect(workflow).toContain('etcd-password: ${{ secrets.ETCD_PASSWORD }}')
   })
 

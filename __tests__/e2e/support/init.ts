@@ -7,7 +7,7 @@ import { onTestFinished } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE } from '../../../lab/runner.js'
 
-/** Runs `init` for these hosts, and returns what it printed, the file, and the workflow that deploys. */
+/** Runs `init` for these hosts. Returns its output, the cluster file, the deploy workflow and the setup steps. */
 export const initFor = async (lab: Lab, hosts = '', env: object = {}) => {
   const cwd = await mkdtemp(join(tmpdir(), 'etcd-deploy-init-'))
   onTestFinished(() => rm(cwd, { recursive: true, force: true }))
@@ -18,5 +18,10 @@ export const initFor = async (lab: Lab, hosts = '', env: object = {}) => {
     { cwd, env: { PATH: process.env['PATH'], HOME: cwd, ...env } },
   )
   const read = (path: string): Promise<string> => readFile(join(cwd, path), 'utf8')
-  return { stdout, file: await read('etcd-clusters.yml'), workflow: await read('etcd.yml') }
+  return {
+    stdout,
+    file: await read('etcd-clusters.yml'),
+    workflow: await read('etcd.yml'),
+    steps: await read('keys/setup-main.txt'),
+  }
 }
