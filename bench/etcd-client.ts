@@ -38,6 +38,11 @@ export interface EtcdClient {
   close(): void
 }
 
+/** A line of `etcdctl watch --write-out=json`. */
+interface WatchResponse {
+  readonly Events: readonly { readonly kv: { readonly key: string; readonly mod_revision: number } }[] | null
+}
+
 const execute = promisify(execFile)
 
 /** Polls until `read` gives a value, and returns undefined if it gives none in time. */
@@ -70,7 +75,8 @@ export const startEtcdClient = async (
   const start = (program: string, args: readonly string[], stdout: 'pipe' | 'ignore'): ChildProcess => {
     const child = spawn(join(binaries, program), [...args, ...flags], {
       env: {},
-      stdio: ['ignore', stdout, 'ignore'],
+      // A watch prints why it was canceled, which is the only explanation of missed events.
+      stdio: ['ignore', stdout, stdout === 'pipe' ? 'inherit' : 'ignore'],
     })
     children.push(child)
     return child
@@ -80,13 +86,21 @@ export const startEtcdClient = async (
     const [, lease = ''] = (await etcdctl('lease', 'grant', String(LEASE_SECONDS))).split(' ')
     start('etcdctl', ['lease', 'keep-alive', lease], 'ignore')
     const deliveredAt = new Map<string, number>()
-    const watch = (retries: number, ...from: readonly string[]): void => {
-      const child = start('etcdctl', ['watch', '--prefix', watched, ...from], 'pipe')
+    let revision: number | undefined
+    const watch = (retries: number): void => {
+      const from = revision === undefined ? [] : [`--rev=${revision + 1}`]
+      const child = start('etcdctl', ['watch', '--prefix', watched, '--write-out=json', ...from], 'pipe')
       createInterface(child.stdout!).on('line', (line) => {
-        if (line.startsWith(watched) && !deliveredAt.has(line)) deliveredAt.set(line, performance.now())
+        // A killed process may leave half a line.
+        if (child.killed) return
+        for (const { kv } of (JSON.parse(line) as WatchResponse).Events ?? []) {
+          const key = Buffer.from(kv.key, 'base64').toString()
+          if (!deliveredAt.has(key)) deliveredAt.set(key, performance.now())
+          revision = kv.mod_revision
+        }
       })
-      child.on('exit', () => {
-        if (retries > 0 && !child.killed) watch(retries - 1, '--rev=1')
+      child.on('close', () => {
+        if (retries > 0 && !child.killed) watch(retries - 1)
       })
     }
     watch(watchRetries)
