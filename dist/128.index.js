@@ -20,4 +20,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9f56bad7015a0f6bb25d86eb0c14cdf7be82a50b56b4582225e7fdd2006e9147') throw new Error('etcd-deploy was updated during this run; run it again');

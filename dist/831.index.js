@@ -20327,7 +20327,7 @@ const compareHashes = async (voters, pace, queries, pauseMs) => {
 				return { matching: hashes.map(({ name }) => name) };
 			proofs = 0;
 			unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING;
-			if (isAuthenticationError(unknown))
+			if (isAccessDenied(unknown))
 				break;
 		}
 		await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(pauseMs);
@@ -20338,14 +20338,17 @@ const compareHashes = async (voters, pace, queries, pauseMs) => {
 		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX;
 		revision = isUnclear ? _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(known) ?? revision);
 	}
-	const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAuthenticationError(unknown);
+	const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown);
 	return isExpected ? { unknown } : { unknown, isUnexpected: true };
 };
 const COMPACTING = 'a compaction has not reached all members yet';
 const OUTDATED_REVISION = /required revision (?:has been compacted|is a future revision)/;
 const UNCLEAR = { kind: 'unclear' };
 const commonValue = ([first, ...others]) => others.every((other) => other === first) ? first : undefined;
-const isAuthenticationError = (reason) => /permission denied|user name is empty|invalid auth token/.test(reason);
+const isAccessDenied = (reason) => {
+	const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .authenticationRefusal */ .dz)(reason);
+	return refusal !== undefined && refusal.cause !== 'token';
+};
 const memberHashes = (voters, answers) => voters.flatMap(({ name, status }, index) => {
 	const answer = answers[index];
 	if (!answer?.ok || answer.value.memberId !== status.memberId)
@@ -40984,4 +40987,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '71c480575ec6d76c2ddb9b7bfe1225759492dbbdbf56bcc955abe39c20328b4c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9f56bad7015a0f6bb25d86eb0c14cdf7be82a50b56b4582225e7fdd2006e9147') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -61,14 +61,20 @@ describe("the rule that compares the members' data", () => {
     ['a member that is down', [SECOND_DOWN], /no hash from etcd/],
     ['frequent compactions', [good, { error: 'mvcc: required revision has been compacted' }], /compacted/],
     ['a user without the role root', [good, { error: 'etcdserver: permission denied' }], /denied/],
+    ['a certificate that names no etcd user', [good, { error: 'auth: user not found' }], /user not found/],
+    ['an unknown user on etcd 3.6', [good, { error: 'etcdserver: user name not found' }], /name not found/],
   ])('is not checked, without a warning, with %s', async (_, scene, reason) => {
     const verdict = await compare(...scene)
     expect([resultOf(verdict, 'data'), warnedMembers(verdict)]).toEqual(['not checked', []])
     expect(gapOf(verdict, 'data')).toMatch(reason)
   })
 
-  it('warns if the hashes time out', async () => {
-    const verdict = await compare(good, { error: 'context deadline exceeded' })
+  it.each([
+    ['the hashes time out', 'context deadline exceeded'],
+    ['etcdctl cannot read its key', 'open /etc/etcd/key.pem: permission denied'],
+    ['every new token is rejected', 'etcdserver: invalid auth token'],
+  ])('warns if %s', async (_, error) => {
+    const verdict = await compare(good, { error })
     expect([verdict.healthy, resultOf(verdict, 'data'), warnedMembers(verdict)]).toEqual([
       true,
       'not checked',

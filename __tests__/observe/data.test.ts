@@ -117,6 +117,7 @@ describe("the comparison of the members' data", () => {
       [{ hashes: ['mvcc: required revision has been compacted', '7'] }, {}, {}],
       undefined,
     ],
+    ['retries if a token has expired', [{ hashes: ['etcdserver: invalid auth token', '7'] }, {}], undefined],
     [
       'is inconclusive if a member denies permission',
       [{ hashes: ['etcdserver: permission denied'] }, {}],

@@ -3,6 +3,7 @@ import { shell } from '../advised-command.js'
 import type { Observed } from '../cluster/observed.js'
 import {
   type Answer,
+  authenticationRefusal,
   type HashKvEntry,
   type StatusEntry,
   stepOnAuthenticationError,
@@ -155,7 +156,7 @@ const compareHashes = async (
       if (verdict.kind === 'same' && !answer) return { matching: hashes.map(({ name }) => name) }
       proofs = 0
       unknown = answer?.ok === false ? `${voters[failed]?.name}: ${answer.reason}` : COMPACTING
-      if (isAuthenticationError(unknown)) break
+      if (isAccessDenied(unknown)) break
     }
     await sleep(pauseMs)
     const allAnswered = newest.length === voters.length
@@ -165,8 +166,7 @@ const compareHashes = async (
     const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== NEWEST
     revision = isUnclear ? NEWEST : (lowestRevision(known) ?? revision)
   }
-  const isExpected =
-    unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAuthenticationError(unknown)
+  const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown)
   return isExpected ? { unknown } : { unknown, isUnexpected: true }
 }
 
@@ -181,11 +181,13 @@ const commonValue = ([first, ...others]: readonly string[]): string | undefined 
   others.every((other) => other === first) ? first : undefined
 
 /**
- * Checks for an authentication error, which no retry fixes: HashKV needs the role root
+ * Checks for a refusal that no retry fixes: HashKV needs the role root
  * (server/etcdserver/api/v3rpc/maintenance.go, authMaintenanceServer).
  */
-const isAuthenticationError = (reason: string): boolean =>
-  /permission denied|user name is empty|invalid auth token/.test(reason)
+const isAccessDenied = (reason: string): boolean => {
+  const refusal = authenticationRefusal(reason)
+  return refusal !== undefined && refusal.cause !== 'token'
+}
 
 /** Pairs each voter with its hash. Drops failed answers, and those that came from another member. */
 const memberHashes = (
