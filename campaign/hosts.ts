@@ -64,7 +64,8 @@ export const loseData = (lab: Lab, host: number, service: string): Promise<unkno
     `set -e
 unit=${service}
 systemctl is-active --quiet $unit || unit=$(ps -o unit= -p "$(pgrep -x -P 1 etcd)")
-files=$(readlink /proc/$(systemctl show -P MainPID $unit)/fd/* || :)
+# A descriptor may close meanwhile, and the readlink of uutils would stop at it.
+files=$(find /proc/$(systemctl show -P MainPID $unit)/fd -type l -printf '%l\\n' || :)
 folders=$(echo "$files" | sed -n 's|/snap/db$||p; s|/[^/]*\\.wal$||p')
 [ -n "$folders" ]
 systemctl kill -s KILL $unit
