@@ -4,8 +4,15 @@ const LEGAL_NOTICE = /licen[cs]e|copyright|\(c\)|@preserve/i
 const DOC_COMMENT_LINES = /^[ \t]*\/\*\*\s(?:(?!\*\/)[^])*\*\/\n/gm
 const INDENTATION = /^(?: {4})+/gm
 
+interface CommentsAndLiterals {
+  /** The end of each comment, by its start. */
+  readonly commentEnds: ReadonlyMap<number, number>
+  /** 1 at each offset that is part of a string or template literal. */
+  readonly isLiteral: Uint8Array
+}
+
 /** Only a parser can tell a comment or indentation from the same characters in a literal or in a comment. */
-const findCommentsAndLiterals = (code: string) => {
+const findCommentsAndLiterals = (code: string): CommentsAndLiterals => {
   const options = { languageVersion: ts.ScriptTarget.Latest, jsDocParsingMode: ts.JSDocParsingMode.ParseNone }
   const source = ts.createSourceFile('bundle.js', code, options)
   const commentEnds = new Map<number, number>()
