@@ -149,8 +149,8 @@ it('the benchmarks page compares time and memory with the other build, and lists
   const slower = one({ members: 5, ours: Array(5).fill(120), against: Array(5).fill(100) })
   const measured = [...result.measured, slower]
   const page = withBenchmarks(textOf('docs/develop/benchmarks.md'), { ...result, measured })
-  expect(page).toContain('| rolling upgrade, soak 0 | 2.00 (2.00-2.00) | 102 (100-104) | 119 (118-120) |\n')
+  expect(page).toContain(`${rowsOf(tables.against)[0]}\n\n`)
   expect(page).toContain(
-    'Regressions: 1 of 3 compared cases.\n\n- run with nothing to change, 5 members: 1.20 (1.20-1.20)\n',
+    'Regressions against the other bundle: 1 of 3 compared cases.\n\n- run with nothing to change, 5 members: 1.20 (1.20-1.20)\n',
   )
 })

@@ -33,39 +33,22 @@ export const withBenchmarks = (page: string, result: Result): string => {
   // The other sizes are in the chart.
   const measured = result.measured.filter(({ members }) => members === 3)
   const { floor, delay, changes, downtime, upgrades } = tablesOf({ ...result, measured })
-  return fill(page, { against: comparison(result), floor, delay, changes, downtime, upgrades })
+  // The upgrades and the changes have their own tables.
+  const direct = measured.filter(({ rttMs }) => rttMs === undefined)
+  const { against } = tablesOf({ ...result, measured: direct, upgrades: [], changes: [] })
+  const regressions = describeRegressions(result)
+  return fill(page, { against, regressions, floor, delay, changes, downtime, upgrades })
 }
 
-const comparison = (result: Result): string => {
+const describeRegressions = (result: Result): string => {
   const compared = comparisons(result)
   if (compared.length === 0) return 'No other release was measured.'
-  const rows = result.measured
-    .filter(({ members, rttMs, against }) => members === 3 && rttMs === undefined && against.length > 0)
-    .map(({ case: name, ours, against, peakMib }) => [
-      CASES[name],
-      spread(ratios(ours, against), 2),
-      spread(peakMib?.ours ?? []),
-      spread(peakMib?.against ?? []),
-    ])
-  const other = result.against ?? 'the other bundle'
   const regressions = compared
     .filter(hasRegressed)
     .map(({ title, ours, against }) => `- ${title}: ${spread(ratios(ours, against), 2)}`)
-  return [
-    table(
-      [
-        'Three members, without clients',
-        `Time, relative to ${other}`,
-        'Peak memory (MiB)',
-        `In ${other} (MiB)`,
-      ],
-      rows,
-    ),
-    `Regressions: ${regressions.length} of ${count(compared.length, 'compared case')}.`,
-    regressions.join('\n'),
-  ]
-    .join('\n\n')
-    .trimEnd()
+  const other = result.against ?? 'the other bundle'
+  const total = `Regressions against ${other}: ${regressions.length} of ${count(compared.length, 'compared case')}.`
+  return `${total}\n\n${regressions.join('\n')}`.trimEnd()
 }
 
 const medianSeconds = ({ ours }: Measured): string => `${(median(ours) / 1000).toFixed(1)} s`
