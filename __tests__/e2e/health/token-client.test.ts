@@ -1,11 +1,6 @@
 /** Compares the gRPC client with etcdctl, on a real etcd on loopback. */
-import { spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
-import { fetchBinaries } from '../../../lab/lab.js'
+import { expect, test } from 'vitest'
 import type { RunEtcdctl } from '../../../src/etcd/api/etcdctl.js'
 import { SLOW_LOGIN_ADVICE } from '../../../src/health/advice.js'
 import { judgeClusterHealth } from '../../../src/health/evaluate.js'
@@ -15,34 +10,13 @@ import { tokenClient } from '../../../src/observe/token-client.js'
 import { runEtcdctlHere } from '../../../src/runner/etcdctl.js'
 import { longUnless } from '../../long.js'
 import { LATEST, OLD, VERSION } from '../support/lab.js'
+import { loopbackEtcd } from '../support/loopback-etcd.js'
 
 const PASSWORD = 'é'.repeat(20)
 const noFallback: RunEtcdctl = () => Promise.reject(new Error('etcdctl was started'))
 
 const startEtcd = async (version: string, ...flags: readonly string[]) => {
-  const binaries = fetchBinaries(version)
-  const directory = await mkdtemp(join(tmpdir(), 'etcd-deploy-token-'))
-  const urls = ['listen-client', 'advertise-client', 'listen-peer'].map(
-    (name) => `--${name}-urls=http://127.0.0.1:0`,
-  )
-  const etcd = spawn(join(binaries, 'etcd'), [
-    `--data-dir=${directory}`,
-    '--logger=zap',
-    '--enable-grpc-gateway=false',
-    ...urls,
-    ...flags,
-  ])
-  const closed = once(etcd, 'close')
-  onTestFinished(async () => {
-    etcd.kill('SIGKILL')
-    await closed
-    await rm(directory, { recursive: true })
-  })
-  let log = ''
-  etcd.stderr.on('data', (chunk: Buffer) => (log += chunk.toString()))
-  const address = () => /serving client traffic.*"address":"([^"]+)"/.exec(log)?.[1]
-  await expect.poll(address, { timeout: 60_000 }).toBeDefined()
-  const endpoint = `http://${address()}`
+  const { binaries, endpoint } = await loopbackEtcd(version, flags)
   const run: RunEtcdctl = ([, ...words], ms) => runEtcdctlHere([join(binaries, 'etcdctl'), ...words], ms)
   const etcdctl = (line: string) =>
     run(
