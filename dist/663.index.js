@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9f56bad7015a0f6bb25d86eb0c14cdf7be82a50b56b4582225e7fdd2006e9147') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '22d02cfef6304721b3d44771562f2187f09dcca774c44e52577928bd5213dabb') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,5 +1,14 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
@@ -156,6 +165,17 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       expect(execFileSync(join(host.layout.binDir, 'etcd'), { encoding: 'utf8' })).toBe(`${NEW}\n`)
       await host.revert()
       expect(execFileSync(join(host.layout.binDir, 'etcd'), { encoding: 'utf8' })).toBe('by hand\n')
+    })
+
+    test('leaves a regular binary in place if the change did not replace it', async () => {
+      const binary = join(host.layout.binDir, 'etcd')
+      rmSync(binary)
+      put(binary, '#!/bin/sh\necho by hand\n', 0o755)
+      await host.stage({ pair: NEXT.pair })
+      await host.arm()
+      await host.swap()
+      expect(await host.revert()).toBe('reverted')
+      expect(lstatSync(binary).isFile()).toBe(true)
     })
 
     test('is rolled back at boot after a reboot has lost the timer', async () => {

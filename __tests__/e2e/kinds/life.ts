@@ -5,7 +5,7 @@ import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { start } from '../../../lab/runner.js'
-import { FAILS_AT_START } from '../../../lab/start-failure.js'
+import { FAILS_AT_START, START_FAILURE } from '../../../lab/start-failure.js'
 import { initCluster, type OwnCluster, release } from '../smoke/own-cluster.js'
 import { approving, HOSTS, onAll, thrice } from '../smoke/runs.js'
 import { story } from '../smoke/story.js'
@@ -141,6 +141,18 @@ const adoptsPlainHttp = async (): Promise<void> => {
   await theirs.expectFilesUnchanged()
 }
 
+/** kubeasz has regular files in bin-dir, which each change saves as hard links for its rollback. */
+const takesOverBinaries = async (): Promise<void> => {
+  const theirs = await adopt(lab, 'kubeasz', [1])
+  const own = { layout: 'own', 'allow-downtime': 'true' }
+  await theirs.succeed('deploy', own)
+  const result = await theirs.refusal('deploy', { ...own, ...FAILS_AT_START })
+  expect(result.failure).toMatch(START_FAILURE)
+  expect(reportOf(result).roll, shownLog(result)).toMatchObject({ reverted: `etcd-${lab.hosts[0]!.address}` })
+  const { outputs } = await theirs.succeed('deploy', { ...own, version: VERSION })
+  expect(outputs).toMatchObject({ healthy: 'true', version: VERSION })
+}
+
 /** Declares the lifecycle's steps as tests. Call it once per file. */
 export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: Kind): void => {
   const [from, to] = releases
@@ -173,6 +185,7 @@ export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: K
   step('a backup is taken and verified', backsUp)
   step('a blank host becomes a new member', takesNewMember)
   step('the backup is restored', restores)
-  if (forms !== false)
-    step('an adopted plain HTTP cluster is checked, backed up and upgraded', adoptsPlainHttp)
+  if (forms === false) return
+  step('an adopted plain HTTP cluster is checked, backed up and upgraded', adoptsPlainHttp)
+  step("kubeasz's cluster gets the action's layout, and is rolled back and upgraded", takesOverBinaries)
 }

@@ -3,6 +3,9 @@
 
 . lib/durable.sh
 
-keep_binary() {
-  (umask 022 && durable_mkdir "$2/replaced") && ln -f -T -- "$1" "$2/replaced/${1##*/}" && flush_new "$2/replaced/${1##*/}"
-}
+keep_binary() (
+  umask 022
+  _kept=$2/replaced/${1##*/}
+  # The ln of uutils fails if the link already exists, even with -f.
+  durable_mkdir "$2/replaced" && { [ "$1" -ef "$_kept" ] || ln -f -T -- "$1" "$_kept"; } && flush_new "$_kept"
+)

@@ -39,7 +39,6 @@ end_change() { printf '%s\n' "$@" | durable_write "$state/outcome" "$state/previ
 unconfirmed() { [ -d "$state/previous" ]; }
 # shellcheck disable=SC2034 # whoever calls it reads it
 beside() { temp=${1%/*}/.${1##*/}.etcd-deploy-roll; }
-point() { ln -s -f -T -- "$3" "$1/.link-$2" && durable_rename "$1/.link-$2" "$1/$2"; }
 . lib/property.sh
 . lib/serving.sh
 # Sets $pid and $since to the PID and the monotonic start time of a service's main process, or to 0 if none

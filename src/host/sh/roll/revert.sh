@@ -28,6 +28,12 @@ while IFS=$tab read -r name path; do guard "${path%/*}/"; done <"$previous/files
 # Do not rewrite unchanged files: a new timestamp on the CA file would suggest that etcd has not loaded it.
 identity() { sha256sum <"$1" && stat -c '%a %u %g' -- "$1"; }
 same() { [ -f "$1" ] && [ -f "$2" ] && [ "$(identity "$1")" = "$(identity "$2")" ]; }
+# `point TOOL TARGET` makes a tool in bin-dir a symlink, unless it is still the regular file that was saved as
+# TARGET. The mv of uutils refuses to replace a file with a symlink to the same inode.
+point() {
+  [ -L "$bin/$1" ] || [ ! "$bin/$1" -ef "$bin/$2" ] || return 0
+  ln -s -f -T -- "$2" "$bin/.link-$1" && durable_rename "$bin/.link-$1" "$bin/$1"
+}
 put_back() {
   # Delete the staged files first, to free space in case the disk is full.
   durable_remove -r "$state/next"
@@ -42,7 +48,7 @@ put_back() {
   done <"$previous/files"
   for tool in etcd etcdctl etcdutl; do
     if [ -f "$previous/link-$tool" ]; then
-      point "$bin" "$tool" "$(cat -- "$previous/link-$tool")" || stop 1 "cannot put $bin/$tool back"
+      point "$tool" "$(cat -- "$previous/link-$tool")" || stop 1 "cannot put $bin/$tool back"
     elif [ -L "$bin/$tool" ]; then
       durable_remove "$bin/$tool"
     fi
