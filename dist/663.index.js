@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '22d02cfef6304721b3d44771562f2187f09dcca774c44e52577928bd5213dabb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0fe090d52d2969fe2e7bee68bcfb33defd6f95c02e07dbdbe6f484db5c4cf73a') throw new Error('etcd-deploy was updated during this run; run it again');

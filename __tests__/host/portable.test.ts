@@ -11,7 +11,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   base64: '-d -w -w0',
   chmod: '',
   chown: '-R -P -h --from',
-  cp: '-a -p -T --reflink',
+  cp: '-a -p --reflink',
   df: '-P -k',
   du: '-s -k -x',
   env: '-i',
@@ -64,6 +64,11 @@ describe('host scripts', () => {
   // a full disk, the script then skips the command and continues.
   it('use no here-document', () => {
     expect(scriptsWith(/<</)).toEqual([])
+  })
+
+  // Otherwise, the dd of uutils drops most of what follows the last newline of each block.
+  it('give dd iflag=fullblock if it writes to stdout', () => {
+    expect(scriptsWith(/\bdd (?![^|;\n]*(?:\bof=|iflag=fullblock))/)).toEqual([])
   })
 
   it('give chown an explicit group', () => {

@@ -36,6 +36,7 @@ let backup: { readonly name: string; readonly revision: string }
 const pids = () => onAll(lab, 'systemctl show -P MainPID etcd')
 const versions = async () => (await cluster.statuses()).map(({ version }) => version)
 const memberIds = async () => (await cluster.statuses()).map(({ header }) => header.member_id)
+const clusterId = async () => BigInt((await cluster.statuses())[0]!.header.cluster_id).toString(16)
 const put = (value: string) => cluster.ask(1, '/v3/kv/put', { key: base64('state'), value: base64(value) })
 const states = async () => (await cluster.keysOnAll('state')).map((keys) => keys.get('state')?.value)
 
@@ -123,12 +124,20 @@ const takesNewMember = async (): Promise<void> => {
 }
 
 const restores = async (): Promise<void> => {
-  const confirm = BigInt((await cluster.statuses())[0]!.header.cluster_id).toString(16)
-  const result = await cluster.go('restore', { 'restore-from': backup.name, confirm })
+  const result = await cluster.go('restore', { 'restore-from': backup.name, confirm: await clusterId() })
   passed(result)
   expect(result.outputs['restored-revision']).toBe(backup.revision)
   expect(await states()).toEqual(thrice('saved'))
   await expectNoScratchEtcd()
+}
+
+/** The plan reads the member list from the survivor's database file. */
+const rebuildsFromOneMember = async (): Promise<void> => {
+  const confirm = await clusterId()
+  const loseData = 'systemctl kill -s KILL etcd; systemctl stop etcd; rm -r /var/lib/etcd/member'
+  await Promise.all([2, 3].map((host) => lab.on(host, loseData)))
+  passed(await cluster.go('deploy', { 'force-new-cluster': cluster.name(1), confirm }))
+  expect(await states()).toEqual(thrice('saved'))
 }
 
 const adoptsPlainHttp = async (): Promise<void> => {
@@ -185,6 +194,7 @@ export const lifeOn = ({ name, marks, releases = ['3.5.16', VERSION], forms }: K
   step('a backup is taken and verified', backsUp)
   step('a blank host becomes a new member', takesNewMember)
   step('the backup is restored', restores)
+  step('the cluster is rebuilt from one member after quorum loss', rebuildsFromOneMember)
   if (forms === false) return
   step('an adopted plain HTTP cluster is checked, backed up and upgraded', adoptsPlainHttp)
   step("kubeasz's cluster gets the action's layout, and is rolled back and upgraded", takesOverBinaries)

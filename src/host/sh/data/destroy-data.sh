@@ -28,7 +28,7 @@ retire "$data/member"
 for file in "$drops"/zz-etcd-deploy.* "$drops"/zzz-etcd-deploy-join.* ${whose:+"$units/$service.service"}; do
   case $file in */zz-etcd-deploy.*) ! keeps_drop_in || continue ;; esac
   [ -f "$file" ] || continue
-  cp -a -T -- "$file" "$notes/.part"
+  cp -a -- "$file" "$notes/.part"
   durable_install "$notes/.part" "$notes/${file##*/}"
   durable_remove "$file"
 done

@@ -47,8 +47,9 @@ copy() {
   cd -P "./$last" || return
   # Delete the incomplete copy that a power loss may have left. Its original has not been changed.
   acting_as "$as" durable_remove -r "./$2".kept-*Z.part || return
+  # The cp of uutils fails with -T for a directory.
   # shellcheck disable=SC2086 # word splitting is intended
-  $as cp -a -T --reflink=auto -- "./$2" "./$2.$tail.part" && acting_as "$as" flush_data "./$2.$tail.part" &&
+  $as cp -a --reflink=auto -- "./$2" "./$2.$tail.part" && acting_as "$as" flush_data "./$2.$tail.part" &&
     [ ! -e "./$2.$tail" ] && acting_as "$as" durable_rename "./$2.$tail.part" "./$2.$tail" && echo "$1/$2.$tail" && return
   acting_as "$as" durable_remove -r "./$2.$tail.part"
   return 1

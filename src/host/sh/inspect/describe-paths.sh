@@ -8,7 +8,7 @@
 . lib/unprivileged.sh
 . lib/unsupported-arch.sh
 
-content() { dd if="./$last" iflag=nofollow,nonblock bs=262144 count=1; }
+content() { dd if="./$last" iflag=fullblock,nofollow,nonblock bs=262144 count=1; }
 while [ $# -ge 2 ]; do
   pin "$2"
   found=$?

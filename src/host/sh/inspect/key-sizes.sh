@@ -33,7 +33,7 @@ function fetch(at,  block) {
   if (at < from || at >= limit || at > to + 1048576) {
     if (source != "") close(source)
     block = int(at / 49152); from = to = block * 49152; limit = to + 128 * 49152
-    source = "dd if=/proc/self/fd/3 bs=49152 count=128 skip=" block " 2>/dev/null | base64 -w 16384 2>/dev/null"
+    source = "dd if=/proc/self/fd/3 iflag=fullblock bs=49152 count=128 skip=" block " 2>/dev/null | base64 -w 16384 2>/dev/null"
   }
   while (at >= to) {
     if ((source | getline line) <= 0) line = ""

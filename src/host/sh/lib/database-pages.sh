@@ -20,7 +20,7 @@ db_page() {
   db_more=$(db_numbers 4 $(($1 * db_size + 12)) 4)
   [ "$((db_more))" -le 3 ] || db_more=3
   printf '%s\t' "$1"
-  dd if="$db_file" bs="$db_size" skip="$1" count=$((db_more + 1)) 2>/dev/null | base64 -w0
+  dd if="$db_file" iflag=fullblock bs="$db_size" skip="$1" count=$((db_more + 1)) 2>/dev/null | base64 -w0
   echo
 }
 # Prints a page of the bucket tree, and the pages below it.
