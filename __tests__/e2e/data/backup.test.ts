@@ -144,7 +144,7 @@ const mountSmall = async (size: string): Promise<void> => {
 }
 
 test.each([
-  ['truncated', 'real "$@" && truncate -s -4096 "$last"', /does not match the checksum/],
+  ['truncated', 'real "$@" && truncate --size=-4096 "$last"', /does not match the checksum/],
   [
     'altered',
     'real "$@" && printf x | dd of="$last" bs=1 seek=9000 conv=notrunc 2>/dev/null',

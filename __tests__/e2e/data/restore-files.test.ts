@@ -71,7 +71,7 @@ test('restore rejects a truncated, altered, empty or missing file without changi
   expect(await refusalOf(await fileWith(''))).toMatch(/is empty.*no host was contacted/)
   expect(await refusalOf(`${onRunner}x`)).toContain('no such file on this machine')
   expect(await refusalOf('etcd.db')).toContain(`the newest is ${basename(onHost)}`)
-  await at.lab.on(1, `truncate -s -4096 ${onHost}`)
+  await at.lab.on(1, `truncate --size=-4096 ${onHost}`)
   expect(await refusalOf('latest')).toMatch(new RegExp(`${onHost}.*cut off`))
 })
 
