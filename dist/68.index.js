@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0fe090d52d2969fe2e7bee68bcfb33defd6f95c02e07dbdbe6f484db5c4cf73a') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bdc7d64047f4fd063fa52925abee0b3e78c9660623aa42eea493d07392f942a8') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -129,6 +129,21 @@ describe('systemd units that depend on etcd', () => {
     await expectRunning()
   })
 
+  test('leave no failed unit if an earlier start renames their marker file at the last moment', async () => {
+    const [marker, shim] = ['/var/lib/etcd-deploy/etcd/dependents', '/usr/local/sbin/systemd-run']
+    await cluster.lab.on(
+      1,
+      `echo db.service >${marker}; systemctl stop db
+      printf '%s\\n' '#!/bin/sh' 'mv ${marker} ${marker}-started && rm ${shim}' 'exec /usr/bin/systemd-run "$@"' >${shim}
+      chmod +x ${shim}`,
+    )
+    await cluster.succeed({})
+    await cluster.lab.on(1, `test ! -e ${shim} && systemctl start ${NAMES[1]}`)
+    const units = () => cluster.onAll("systemctl list-units --all --plain --no-legend 'etcd-deploy-*'")
+    await expect.poll(units, { timeout: 10_000 }).toEqual(['', '', ''])
+    await expectRunning()
+  })
+
   test('stop a rolling restart at the first host where one fails to start, and block the next run too', async () => {
     await cluster.onAll('touch /run/broken')
     for (const advice of ['journalctl -u UNIT', 'rm /var/lib/etcd-deploy/etcd/dependents-down']) {
