@@ -14923,4 +14923,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bdc7d64047f4fd063fa52925abee0b3e78c9660623aa42eea493d07392f942a8') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a72f42816d54200ba06331ab030b869c24e7cfb9c9b30e27dc07d1d89d88895d') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -18,6 +18,7 @@ const UNITS = {
 const NAMES = Object.keys(UNITS).map((name) => `'${name}.service'`)
 const LISTED = 'bound.service, db.service, pool-a\\x2db.service'
 const AS_BEFORE = 'active active active inactive'
+const MARKER = '/var/lib/etcd-deploy/etcd/dependents'
 const STOPPED = 'inactive inactive inactive inactive'
 
 describe('systemd units that depend on etcd', () => {
@@ -37,7 +38,7 @@ describe('systemd units that depend on etcd', () => {
   })
 
   const states = () => cluster.onAll(`systemctl is-active ${NAMES.join(' ')} | xargs`)
-  const notes = () => cluster.onAll('cat /var/lib/etcd-deploy/etcd/dependents 2>/dev/null; true')
+  const notes = () => cluster.onAll(`cat ${MARKER} 2>/dev/null; true`)
   const expectRunning = async (): Promise<void> => {
     await expect.poll(states, { timeout: 30_000 }).toEqual([AS_BEFORE, AS_BEFORE, AS_BEFORE])
     await expect.poll(notes, { timeout: 10_000 }).toEqual(['', '', ''])
@@ -119,7 +120,7 @@ describe('systemd units that depend on etcd', () => {
   test('are started by the next deploy after an interrupted run, and that deploy fails if one does not start', async () => {
     await cluster.lab.on(
       1,
-      `printf '%s\\n' db.service bound.service >/var/lib/etcd-deploy/etcd/dependents; systemctl stop db bound; touch /run/broken`,
+      `printf '%s\\n' db.service bound.service >${MARKER}; systemctl stop db bound; touch /run/broken`,
     )
     const result = failed(await cluster.go(''))
     expect(kindsOf(result)).toEqual(['dependent-unit-down'])
@@ -129,18 +130,24 @@ describe('systemd units that depend on etcd', () => {
     await expectRunning()
   })
 
-  test('leave no failed unit if an earlier start renames their marker file at the last moment', async () => {
-    const [marker, shim] = ['/var/lib/etcd-deploy/etcd/dependents', '/usr/local/sbin/systemd-run']
-    await cluster.lab.on(
-      1,
-      `echo db.service >${marker}; systemctl stop db
-      printf '%s\\n' '#!/bin/sh' 'mv ${marker} ${marker}-started && rm ${shim}' 'exec /usr/bin/systemd-run "$@"' >${shim}
-      chmod +x ${shim}`,
-    )
+  test.each([
+    ['an earlier start has just renamed it', `mv ${MARKER} ${MARKER}-started; /usr/bin/systemd-run "$@"`],
+    [
+      'systemd reloads while the rename waits',
+      `/usr/bin/systemd-run --no-block --unit=delay --property=Type=oneshot sleep 2
+      /usr/bin/systemd-run --property=After=delay.service "$@"; systemctl daemon-reload`,
+    ],
+  ])('have their marker file renamed without a failed unit if %s', async (_, start) => {
+    const shim = '/usr/local/sbin/systemd-run'
+    const script = `#!/bin/sh
+      ${start}
+      while [ -n "$(systemctl list-jobs --no-legend delay.service etcd-deploy-resume-etcd.service)" ]; do sleep 0.1; done
+      while systemctl -q is-active etcd-deploy-resume-etcd; do sleep 0.1; done
+      ls ${MARKER} ${MARKER}-started >/run/markers; rm ${shim}`
+    await cluster.lab.on(1, `echo db.service >${MARKER}; echo '${script}' >${shim}; chmod +x ${shim}`)
     await cluster.succeed({})
-    await cluster.lab.on(1, `test ! -e ${shim} && systemctl start ${NAMES[1]}`)
-    const units = () => cluster.onAll("systemctl list-units --all --plain --no-legend 'etcd-deploy-*'")
-    await expect.poll(units, { timeout: 10_000 }).toEqual(['', '', ''])
+    expect(await cluster.lab.on(1, 'cat /run/markers; rm /run/markers')).toBe(`${MARKER}-started\n`)
+    expect(await cluster.lab.on(1, "systemctl list-units --all --no-legend 'etcd-deploy-*'")).toBe('')
     await expectRunning()
   })
 

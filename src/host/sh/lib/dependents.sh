@@ -102,9 +102,10 @@ start_dependents() {
   [ ! -d "${_note%/*}/previous" ] || return 0
   systemctl reset-failed -- "etcd-deploy-resume-$1.service" 2>/dev/null || :
   # The unit of an earlier call may have renamed the file by now, and a failed unit would stay on the host.
-  # shellcheck disable=SC2016 # the inner shell expands it
+  # The path is part of the command because systemd 252 corrupts a `$` in a transient unit when it reloads. The
+  # path needs no quotes, since its only variable part is a validated service name.
   systemd-run --quiet --no-block --unit="etcd-deploy-resume-$1" --property="Requires=$1.service" \
-    --property="After=$1.service" /bin/sh -c '[ ! -f "$1" ] || exec mv -f -T -- "$1" "$1-started"' sh "$_note" 2>/dev/null || :
+    --property="After=$1.service" /bin/sh -c "[ ! -f $_note ] || mv -f -T -- $_note $_note-started" 2>/dev/null || :
 }
 
 # Deletes the list of dependent units of a service that stays stopped.
