@@ -1416,4 +1416,4 @@ function defaultCallback(err) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a72f42816d54200ba06331ab030b869c24e7cfb9c9b30e27dc07d1d89d88895d') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd7e5d6588db1e5e79dcd1e057e6bad02b340cf467630bbe5f36f956c8859c009') throw new Error('etcd-deploy was updated during this run; run it again');
