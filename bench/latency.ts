@@ -10,7 +10,7 @@ import { withPeerDelay } from './peer-delay.js'
 import { type ReadAndWrite, timeWarmClient } from './warm-client.js'
 
 /** The last release that timed no reads of its own. */
-const BASELINE = '2ecca42e'
+const BASELINE = '1.0.0'
 const PEER_RTT_MS = 20
 
 interface LatencyBench {

@@ -34,11 +34,12 @@ const SETTINGS: Readonly<Record<string, string>> = {
  * each set of inputs has three members only once. The long tests use three everywhere.
  */
 const USUAL: Readonly<Record<Released, Readonly<Record<'defaults' | 'settings', readonly number[]>>>> = {
-  '69df501': { defaults: THREE, settings: ONE },
-  a1e477f: { defaults: ONE, settings: THREE },
-  ddedb33a: { defaults: ONE, settings: ONE },
-  '2ecca42e': { defaults: ONE, settings: ONE },
-  '186cb438': { defaults: ONE, settings: ONE },
+  '0.1.0+69df501': { defaults: THREE, settings: ONE },
+  '0.1.0+a1e477f': { defaults: ONE, settings: THREE },
+  '0.1.0+ddedb33a': { defaults: ONE, settings: ONE },
+  '1.0.0': { defaults: ONE, settings: ONE },
+  '1.1.0': { defaults: ONE, settings: ONE },
+  '1.2.0': { defaults: ONE, settings: ONE },
 }
 
 interface Cluster {

@@ -7,7 +7,7 @@ import { passed, shownLog } from '../support/shape.js'
 
 const HOSTS = [1]
 
-test.each(releasedSince('186cb438'))(
+test.each(releasedSince('1.1.0'))(
   'an upgrade planned by %s stays approved after a backup, and deletes no snapshot that the plan did not show',
   async (revision) => {
     const lab = await e2eLab()

@@ -37,7 +37,7 @@ const withClusterFile = (inputs: Readonly<Record<string, string>>) => {
   }
 }
 
-test.each(releasedSince('2ecca42e'))(
+test.each(releasedSince('1.0.0'))(
   'the cluster file and snapshot records of %s still work',
   async (revision) => {
     const lab = await e2eLab()

@@ -5,11 +5,11 @@ import { parseProgramArguments } from '../../../src/command-line/arguments.js'
 import { collectInputTexts } from '../../../src/inputs/source.js'
 import { olderAction, RELEASED, type Released, releasedSince } from '../support/older-action.js'
 
-/** Returns the help of a released commit, which lists its operations and flags. */
-const helpOf = async (commit: Released): Promise<string> => {
-  const older = await olderAction(commit)
+/** Returns the help of a release, which lists its operations and flags. */
+const helpOf = async (release: Released): Promise<string> => {
+  const older = await olderAction(release)
   try {
-    const pages = [['--help'], ...(releasedSince('2ecca42e').includes(commit) ? [['help', 'inputs']] : [])]
+    const pages = [['--help'], ...(releasedSince('1.0.0').includes(release) ? [['help', 'inputs']] : [])]
     const bundle = join(older.options.dist, 'index.js')
     return pages.map((args) => execFileSync(process.execPath, [bundle, ...args], { env: {} })).join('')
   } finally {
@@ -33,8 +33,8 @@ const spellings = (line: string): readonly (readonly string[])[] => {
 
 test.each(RELEASED)(
   'every flag of release %s is still accepted, in each of its spellings',
-  async (commit) => {
-    const help = await helpOf(commit)
+  async (release) => {
+    const help = await helpOf(release)
     const all = help.split('\n').flatMap(spellings)
     expect(all.length).toBeGreaterThan(100)
     const problems = all.flatMap(

@@ -101,7 +101,7 @@ const outcome = ({ exitCode, outputs }: Result, names: readonly string[]) => ({
 /** The first 40 digits of a digest identify the work. The others differ between releases. */
 const workOf = ({ outputs }: Result): string => (outputs['plan-digest'] ?? '').slice(0, 40)
 
-/** Before 2ecca42e, a new cluster's peer port was open to clients. Only equal units give equal digests. */
+/** Before 1.0.0, a new cluster's peer port was open to clients. Only equal units give equal digests. */
 const OPEN_PEER_PORT = { 'etcd-args': '--peer-cert-allowed-cn=' }
 
 /**
@@ -126,8 +126,8 @@ const runToday = async (lab: Lab, system: string): Promise<ReadonlyMap<string, R
 const CASES = RELEASED.flatMap((revision) => Object.keys(SYSTEMS).map((system) => ({ revision, system })))
 
 for (const { revision, system } of CASES) {
-  // The report's schema and the digests of plans are promised from a1e477f on.
-  const isPromised = revision !== '69df501'
+  // The report's schema and the digests of plans are promised from the second release on.
+  const isPromised = revision !== '0.1.0+69df501'
   const options = longUnless(isPromised && system === 'workflow')
 
   test(
@@ -137,7 +137,7 @@ for (const { revision, system } of CASES) {
       const lab = await e2eLab()
       const older = await olderAction(revision)
       onTestFinished(older.remove)
-      const founding = releasedSince('2ecca42e').includes(revision) ? OPEN_PEER_PORT : {}
+      const founding = releasedSince('1.0.0').includes(revision) ? OPEN_PEER_PORT : {}
       const before = await runPipeline(lab, (inputs) => SYSTEMS[system]!(older.folder, inputs), founding)
       const today = await runToday(lab, system)
 
@@ -150,8 +150,8 @@ for (const { revision, system } of CASES) {
         const emptied = Object.keys(then.outputs).filter((name) => then.outputs[name] && !now.outputs[name])
         expect.soft(emptied, `outputs of ${job}`).toEqual([])
         if (!isPromised) continue
-        // Before 186cb438, digests did not cover the certificates that a bootstrap issues.
-        const hasNewDigest = job === 'bootstrap' && !releasedSince('186cb438').includes(revision)
+        // Before 1.1.0, digests did not cover the certificates that a bootstrap issues.
+        const hasNewDigest = job === 'bootstrap' && !releasedSince('1.1.0').includes(revision)
         expect.soft(workOf(now) === workOf(then), `same work in the digest of ${job}`).toBe(!hasNewDigest)
         expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
         if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))

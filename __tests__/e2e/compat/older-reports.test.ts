@@ -13,11 +13,11 @@ import { makeToolCache } from '../support/shape.js'
 const withoutEmptyLists = (report: unknown): unknown =>
   JSON.parse(JSON.stringify(report, (_, value) => (Array.isArray(value) && value.length === 0 ? [0] : value)))
 
-// Until 186cb438, a report had every field of the objects in it, including some that its schema did not list.
-test('every field in the reports of release 186cb438 is still published', async () => {
+// Until 1.1.0, a report had every field of the objects in it, including some that its schema did not list.
+test('every field in the reports of release 1.1.0 is still published', async () => {
   const lab = await e2eLab()
   await resetHosts(lab)
-  const [older, cache] = [await olderAction('186cb438'), await makeToolCache()]
+  const [older, cache] = [await olderAction('1.1.0'), await makeToolCache()]
   onTestFinished(older.remove)
   onTestFinished(cache.remove)
   const given = { ...(await lab.inputs([1, 2, 3], VERSION)), soak: '0s', 'health-timeout': '10s' }

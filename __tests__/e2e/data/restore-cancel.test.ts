@@ -93,12 +93,12 @@ describe('an interrupted restore', () => {
     expect(await processes(cluster)).toEqual(running)
   })
 
-  test.skipIf(!hasCommit('ddedb33a'))(
-    'begun by release ddedb33a is cancelled, with new hosts and a leaving member',
+  test.skipIf(!hasCommit('0.1.0+ddedb33a'))(
+    'begun by release 0.1.0 is cancelled, with new hosts and a leaving member',
     LONG,
     async () => {
       const { lab, address } = cluster
-      const older = await olderAction('ddedb33a')
+      const older = await olderAction('0.1.0+ddedb33a')
       onTestFinished(older.remove)
       const hosts = `${[1, 2, 4, 3].map(address).join('\n')} leave`
       const options = { ...cluster.options, ...older.options }

@@ -169,7 +169,7 @@ for (const revision of RELEASED) {
       confirm = outputs['cluster-id']!
       const listing = await at.go('', { operation: 'snapshots' })
       // Earlier releases stored no record next to a snapshot.
-      const release = releasedSince('ddedb33a').includes(revision) ? VERSION : ''
+      const release = releasedSince('0.1.0+ddedb33a').includes(revision) ? VERSION : ''
       expect(JSON.parse(listing.outputs['snapshots']!)).toMatchObject([
         { path: outputs['snapshot'], clusterId: confirm, release, complete: true },
       ])

@@ -6,9 +6,23 @@ import type { StartOptions } from '../../../lab/runner.js'
 
 const ROOT = resolve(import.meta.dirname, '../../..')
 
-/** The released commits, oldest first. The current action stays compatible with each. */
-export const RELEASED = ['69df501', 'a1e477f', 'ddedb33a', '2ecca42e', '186cb438'] as const
-export type Released = (typeof RELEASED)[number]
+/**
+ * The commit of each release, oldest first. The current action stays compatible with each.
+ * The first three were all published as 0.1.0, so their build metadata tells them apart.
+ */
+const COMMITS = {
+  '0.1.0+69df501': '69df501',
+  '0.1.0+a1e477f': 'a1e477f',
+  '0.1.0+ddedb33a': 'ddedb33a',
+  '1.0.0': '2ecca42e',
+  '1.1.0': '186cb438',
+  '1.2.0': 'f8e36db8',
+} as const
+export type Released = keyof typeof COMMITS
+export const RELEASED = Object.keys(COMMITS) as readonly Released[]
+
+/** Resolves the version of a release, which needs no tag. Any other Git revision is returned unchanged. */
+const commitOf = (revision: string): string => COMMITS[revision as Released] ?? revision
 
 /** Lists a release and all later ones. */
 export const releasedSince = (first: Released): readonly Released[] => RELEASED.slice(RELEASED.indexOf(first))
@@ -18,10 +32,10 @@ const git = (...args: readonly string[]): readonly string[] => ['-C', ROOT, '-c'
 
 /** Returns whether this checkout has the commit. A shallow clone may not. */
 export const hasCommit = (revision: string): boolean =>
-  spawnSync('git', git('cat-file', '-e', `${revision}^{commit}`)).status === 0
+  spawnSync('git', git('cat-file', '-e', `${commitOf(revision)}^{commit}`)).status === 0
 
 /**
- * The action as it was released with a commit: its `action.yml`, GitLab component and committed bundle.
+ * The action of a release or a Git revision: its `action.yml`, GitLab component and committed bundle.
  * Throws if this checkout lacks the commit.
  */
 export const olderAction = async (
@@ -32,9 +46,11 @@ export const olderAction = async (
   readonly remove: () => Promise<void>
 }> => {
   if (!hasCommit(revision))
-    throw new Error(`this checkout lacks the commit ${revision}: fetch the history (git fetch --unshallow)`)
+    throw new Error(
+      `this checkout lacks the commit ${commitOf(revision)}: fetch the history (git fetch --unshallow)`,
+    )
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-older-'))
-  const archive = execFileSync('git', git('archive', revision, 'action.yml', 'dist', 'templates'), {
+  const archive = execFileSync('git', git('archive', commitOf(revision), 'action.yml', 'dist', 'templates'), {
     maxBuffer: 64 << 20,
   })
   execFileSync('tar', ['-x', '-C', folder], { input: archive })

@@ -68,7 +68,7 @@ describe('the peer port', () => {
     "keeps accepting client certificates if an earlier release allowed them, until the flag from the plan's warning is set",
     { tags: ['long'] },
     async () => {
-      const older = await olderAction('ddedb33a')
+      const older = await olderAction('0.1.0+ddedb33a')
       onTestFinished(older.remove)
       const named = { 'certificate-subject': 'CN=etcd' }
       passed(await cluster.go(VERSION, named))

@@ -147,7 +147,7 @@ describe('the inputs for certificates', () => {
     expect(digestOf(running('3.6.13'), asking({ days: 400 }))).toBe(digestOf(running('3.6.13'))))
 })
 
-it('plan digests from commit 2ecca42e still approve an empty plan, an upgrade and a unit change', () => {
+it('plan digests from release 1.0.0 still approve an empty plan, an upgrade and a unit change', () => {
   const desired: Desired = { ...w.desired, snapshot: { ...w.desired.snapshot, isKeepOmitted: true } }
   // The test CA is new in each run.
   const withoutCa = { ...desired, certificates: { ...desired.certificates, caPem: '' } }
