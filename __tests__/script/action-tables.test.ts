@@ -60,6 +60,11 @@ describe('the generated input and output tables', () => {
     expect(withTables(made, action)).toBe(made)
   })
 
+  it("move a new cluster's default from the description to the Default column", () => {
+    const kept = 'B. If omitted, an existing cluster keeps its setting and a new one gets `y`.'
+    expect(withTables(page, action.replace('B.', JSON.stringify(kept)))).toContain('| `b` | `y` † | B. |')
+  })
+
   it('fall back to English if a translation is missing', () => {
     const made = withTables(page, action, {
       heads: { inputs: ['输入', '默认值', '说明'], outputs: ['输出', '内容'] },

@@ -82,15 +82,25 @@ const MADE = 'made from action.yml by script/generate'
 
 const tablesOf = (section: Section, yaml: string, { heads, titles, ...texts }: Translation): string => {
   const described = readAction(yaml)[section]
-  const rowOf = (name: string): readonly string[] => [
-    `\`${name}\``,
-    ...(section === 'inputs' ? [shownDefault(described[name])] : []),
-    texts[section][name] ?? described[name]?.description ?? '',
-  ]
+  const rowOf = (name: string): readonly string[] => {
+    const description = texts[section][name] ?? described[name]?.description ?? ''
+    return [
+      `\`${name}\``,
+      ...(section === 'inputs' ? inputCells(description, described[name]) : [description]),
+    ]
+  }
   return Object.entries(readGroups(yaml, section))
     .map(([title, names]) => `### ${titles[title] ?? title}\n\n${table(heads[section], names.map(rowOf))}`)
     .join('\n\n')
 }
 
-const shownDefault = (described: Described | undefined): string =>
-  described?.default === undefined ? '' : `\`${described.default}\``
+/** The sentence with the default for a new cluster, in each language. The page explains its mark once. */
+const NEW_CLUSTER_DEFAULT =
+  / If omitted, an existing cluster keeps its setting and a new one gets (`[^`]+`)\.$|不填时，已有集群保持现状，新集群使用 (`[^`]+`)。$/
+
+/** Returns the cells for an input's default and description. */
+const inputCells = (description: string, described: Described | undefined): readonly string[] => {
+  const match = NEW_CLUSTER_DEFAULT.exec(description)
+  if (match !== null) return [`${match[1] ?? match[2]} †`, description.slice(0, match.index)]
+  return [described?.default === undefined ? '' : `\`${described.default}\``, description]
+}
