@@ -108,17 +108,6 @@ describe('the performance page', () => {
     expect(page).toContain('| run with nothing to change | 1.0 s | – |\n')
   })
 
-  it("lists the current build's gaps between writes, with their conditions", () => {
-    const delayed = [0, 50].map((rttMs) => one({ case: 'roll', rttMs, gaps: [200, 230, 210] }))
-    expect(withPerformance(page, { ...result, measured: [...result.measured, ...delayed] })).toContain(
-      [
-        '| 3 members | 45 ms | 50 ms |',
-        '| 1 member | 450 ms | 500 ms |',
-        '| 3 members, 50 ms round trip from the runner | 210 ms | 230 ms |',
-      ].join('\n'),
-    )
-  })
-
   it('lists what clients noticed at each database size', () => {
     expect(page).toContain('| Member unavailable | 1.1 s | 1.3 s | 6.0 s | 6.0 s |\n')
   })
@@ -139,18 +128,28 @@ describe('the performance page', () => {
   })
 })
 
-it('the benchmarks page compares the upgrade with clients with the other build', () => {
-  expect(withBenchmarks(textOf('docs/develop/benchmarks.md'), result)).toContain(
-    '| Member unavailable (s) | 1.10 (0.90-1.30) | – | 9.00 | 0.10 |',
-  )
-})
+describe('the benchmarks page', () => {
+  const page = textOf('docs/develop/benchmarks.md')
 
-it('the benchmarks page compares time and memory with the other build, and lists the regressions', () => {
-  const slower = one({ members: 5, ours: Array(5).fill(120), against: Array(5).fill(100) })
-  const measured = [...result.measured, slower]
-  const page = withBenchmarks(textOf('docs/develop/benchmarks.md'), { ...result, measured })
-  expect(page).toContain(`${rowsOf(tables.against)[0]}\n\n`)
-  expect(page).toContain(
-    'Regressions against the other bundle: 1 of 3 compared cases.\n\n- run with nothing to change, 5 members: 1.20 (1.20-1.20)\n',
-  )
+  it("lists the current build's gaps between writes, with their conditions", () => {
+    const delayed = [0, 50].map((rttMs) => one({ case: 'roll', rttMs, gaps: [200, 230, 210] }))
+    expect(withBenchmarks(page, { ...result, measured: [...result.measured, ...delayed] })).toContain(
+      [
+        '| 3 members | 45 ms | 50 ms |',
+        '| 1 member | 450 ms | 500 ms |',
+        '| 3 members, 50 ms round trip from the runner | 210 ms | 230 ms |',
+      ].join('\n'),
+    )
+  })
+
+  it('compares each operation with the baseline', () => {
+    expect(withBenchmarks(page, result)).toContain(
+      '| run with nothing to change | 600 ms | 2.00 (1.00-2.00) |',
+    )
+  })
+
+  it('compares the upgrade with clients with the baseline', () => {
+    const upgrades = [upgrade('ours', 900), upgrade('floor', 9000)]
+    expect(withBenchmarks(page, { ...result, upgrades })).toContain('| Member unavailable | 9.0 s | 0.10 |')
+  })
 })

@@ -1,4 +1,3 @@
-import { comparisons, hasRegressed } from '../../bench/comparisons.js'
 import { median, ratios, spread } from '../../bench/figures.js'
 import { type Case, CASES, type Measured, type Result } from '../../bench/result.js'
 import { tablesOf } from '../../bench/tables.js'
@@ -24,37 +23,62 @@ export const withPerformance = (page: string, result: Result): string =>
   fill(page, {
     durations: durationTable(result),
     clients: `${clientsTable(result)}\n\n${describeLosses(result)}`,
-    gaps: writeGapTable(result),
     setup: setup(result),
   })
 
 /** Fills in the tables of docs/develop/benchmarks.md. Throws if a marker is missing. */
 export const withBenchmarks = (page: string, result: Result): string => {
-  // The other sizes are in the chart.
-  const measured = result.measured.filter(({ members }) => members === 3)
-  const { floor, delay, changes, downtime, upgrades } = tablesOf({ ...result, measured })
-  // The upgrades and the changes have their own tables.
-  const direct = measured.filter(({ rttMs }) => rttMs === undefined)
-  const { against } = tablesOf({ ...result, measured: direct, upgrades: [], changes: [] })
-  const regressions = describeRegressions(result)
-  return fill(page, { against, regressions, floor, delay, changes, downtime, upgrades })
+  const { delay, changes, downtime } = tablesOf(result)
+  return fill(page, {
+    gaps: writeGapTable(result),
+    floor: overheadTable(result),
+    upgrades: clientsBaselineTable(result),
+    delay,
+    changes,
+    downtime,
+  })
 }
 
-const describeRegressions = (result: Result): string => {
-  const compared = comparisons(result)
-  if (compared.length === 0) return 'No other release was measured.'
-  const regressions = compared
-    .filter(hasRegressed)
-    .map(({ title, ours, against }) => `- ${title}: ${spread(ratios(ours, against), 2)}`)
-  const other = result.against ?? 'the other bundle'
-  const total = `Regressions against ${other}: ${regressions.length} of ${count(compared.length, 'compared case')}.`
-  return `${total}\n\n${regressions.join('\n')}`.trimEnd()
+const baselineAndRatio = (ours: readonly number[], baseline: readonly number[]): readonly string[] =>
+  baseline.length === 0 ? ['–', '–'] : [formatDuration(median(baseline)), spread(ratios(ours, baseline), 2)]
+
+const overheadTable = ({ measured, restore }: Result): string =>
+  table(
+    ['Three members', 'Baseline', 'Ratio'],
+    [
+      ...measured
+        .filter(({ members, rttMs }) => members === 3 && rttMs === undefined)
+        .map((one) => [CASES[one.case], ...baselineAndRatio(one.ours, one.floor)]),
+      ...(restore ? [['restore', ...baselineAndRatio(restore.ours, restore.floor)]] : []),
+    ],
+  )
+
+const clientsBaselineTable = ({ upgrades }: Result): string => {
+  const sizes = databaseSizesIn(upgrades)
+  return table(
+    ['Three members', ...sizes.flatMap((size) => [`Baseline, ${describeDatabase(size)}`, 'Ratio'])],
+    Object.entries(UPGRADE_TIMES).map(([title, figure]) => [
+      title,
+      ...sizes.flatMap((size) =>
+        baselineAndRatio(
+          roundsOf(upgrades, 'ours', size).map(figure),
+          roundsOf(upgrades, 'floor', size).map(figure),
+        ),
+      ),
+    ]),
+  )
 }
+
+/** More members than this overload a small machine, so their figures do not describe etcd-deploy. */
+const MOST_MEMBERS = 7
+
+const withoutDelay = ({ measured }: Result): readonly Measured[] =>
+  measured.filter(({ members, rttMs }) => rttMs === undefined && members <= MOST_MEMBERS)
 
 const medianSeconds = ({ ours }: Measured): string => `${(median(ours) / 1000).toFixed(1)} s`
 
-const durationTable = ({ measured }: Result): string => {
-  const direct = measured.filter(({ rttMs }) => rttMs === undefined)
+const durationTable = (result: Result): string => {
+  const direct = withoutDelay(result)
   const sizes = [...new Set(direct.map(({ members }) => members))]
   const cell = (name: string, size: number): string => {
     const found = direct.find((one) => one.case === name && one.members === size)
@@ -62,7 +86,10 @@ const durationTable = ({ measured }: Result): string => {
   }
   return table(
     ['Operation', ...sizes.map((size) => count(size, 'member'))],
-    Object.entries(CASES).map(([name, title]) => [title, ...sizes.map((size) => cell(name, size))]),
+    Object.entries(CASES)
+      // The page shows the upgrade with clients instead.
+      .filter(([name]) => name !== 'roll')
+      .map(([name, title]) => [title, ...sizes.map((size) => cell(name, size))]),
   )
 }
 
@@ -93,7 +120,7 @@ const writeGapTable = ({ measured }: Result): string =>
     ['Cluster', 'Median', 'Longest'],
     measured
       // A delay of 0 ms only measures the overhead of the proxy.
-      .filter((one) => one.case === 'roll' && one.rttMs !== 0)
+      .filter((one) => one.case === 'roll' && one.rttMs !== 0 && one.members <= MOST_MEMBERS)
       .map(({ members, rttMs, gaps }) => [
         `${count(members, 'member')}${rttMs ? `, ${rttMs} ms round trip from the runner` : ''}`,
         ...medianAndLongest(gaps),
@@ -106,12 +133,12 @@ type Headline = Readonly<Record<'fresh' | 'nothing' | 'upgrade' | 'unavailable' 
 const HEADLINES = {
   en: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
     `With three members and a small database, a new cluster takes ${fresh}, and a run with nothing to change takes ${nothing}.`,
-    `While clients write, watch and hold leases, a patch upgrade takes ${upgrade}, plus the time that it observes each restarted member (\`soak\`).`,
+    `While clients write, watch and hold leases, a change of the patch release takes ${upgrade}, plus the time that it observes each restarted member (\`soak\`).`,
     `Each member was unavailable for at most ${unavailable}, and the writes of a client with all endpoints paused for at most ${gap}.`,
   ],
   zh: ({ fresh, nothing, upgrade, unavailable, gap }: Headline): readonly string[] => [
     `三个成员且数据库较小时，新建集群需要 ${fresh}，无需改动的运行需要 ${nothing}。`,
-    `在客户端持续写入、watch 并持有租约时，补丁版本升级共需 ${upgrade}，另加每个成员一次 \`soak\` 等待。`,
+    `在客户端持续写入、watch 并持有租约时，更换补丁版本共需 ${upgrade}，另加每个成员一次 \`soak\` 等待。`,
     `每个成员不可用的时间最长为 ${unavailable}；配置了全部端点的客户端，写入中断最长为 ${gap}。`,
   ],
 } as const
@@ -150,15 +177,12 @@ const setup = ({ date, machine, versions, rounds }: Result): string =>
   ].join('\n')
 
 /** Seconds of each case by the number of members. */
-export const membersChart = ({ measured }: Result): string =>
+export const membersChart = (result: Result): string =>
   lineChart({
     title: 'Duration by cluster size',
     xTitle: 'members',
     yTitle: 'seconds',
-    lines: linesBy(
-      measured.filter(({ rttMs }) => rttMs === undefined),
-      ({ members }) => members,
-    ),
+    lines: linesBy(withoutDelay(result), ({ members }) => members),
   })
 
 /** Seconds of each case, three members, by the round trip between runner and hosts. */
