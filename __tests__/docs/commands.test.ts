@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { isOperationWord } from '../../src/cluster/operations.js'
 import { INIT_FLAGS, parseProgramArguments } from '../../src/command-line/arguments.js'
+import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
 import { readPage } from './markdown.js'
 import { projectFiles, projectPages, textOf } from './pages.js'
@@ -15,7 +17,7 @@ const commandsIn = (text: string): readonly string[] =>
 const wordsOf = (command: string): readonly string[] =>
   [...command.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g)].slice(1).map(([word]) => word.replaceAll(/["']/g, ''))
 
-/** Returns the problems that the CLI would report, ignoring the values of flags. */
+/** Returns the problems that the CLI would report and the flags that it would ignore, whatever their values. */
 const problemsOf = (command: string): readonly string[] => {
   const { asksFor, faults, flags } = parseProgramArguments(wordsOf(command))
   const known = [...INPUT_NAMES, ...(asksFor === 'init' ? Object.keys(INIT_FLAGS) : [])]
@@ -23,7 +25,15 @@ const problemsOf = (command: string): readonly string[] => {
     ...(asksFor === 'unknown' ? ['unknown operation'] : []),
     ...faults.map(({ word, rule }) => `${word} ${rule}`),
     ...[...flags.keys()].filter((name) => !known.includes(name)),
+    ...(asksFor === 'run' ? unusedFlags(flags).map((name) => `${name} is not used by the operation`) : []),
   ]
+}
+
+const unusedFlags = (flags: ReadonlyMap<string, readonly string[]>): readonly string[] => {
+  const operation = flags.get('operation')?.[0] ?? 'deploy'
+  if (!isOperationWord(operation)) return []
+  const { featured, others } = inputsUsedBy(operation)
+  return [...flags.keys()].filter((name) => !['operation', ...featured, ...others].includes(name))
 }
 
 describe('commands in the documentation', () => {
@@ -70,6 +80,7 @@ describe('the checker of documented commands', () => {
   it.each([
     ['an unknown operation', 'etcd-deploy upgrade --hosts a', 'unknown operation'],
     ['an unknown flag', 'etcd-deploy health --host a', 'host'],
+    ['a flag of another operation', 'etcd-deploy health --prune', 'prune is not used'],
     ['a stray argument', 'etcd-deploy health a b', 'has an unexpected argument'],
   ])('detects %s', (_what, command, problem) => {
     expect(problemsOf(command).join()).toContain(problem)

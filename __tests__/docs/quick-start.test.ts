@@ -107,11 +107,9 @@ describe('the commands of the quick start', () => {
     },
   )
 
-  it('are the same in both languages, and so is the workflow', () => {
+  it('are the same in both languages', () => {
     const [english, chinese] = PAGES.map((path) => commandsOf(path))
     expect(chinese).toBe(english)
-    const [first, other] = PAGES.map((path) => workflowsOn(path))
-    expect(other).toEqual(first)
   })
 
   it.each([...PAGES, 'README.md', 'README.zh-CN.md'])(

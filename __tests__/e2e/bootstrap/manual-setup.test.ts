@@ -100,9 +100,12 @@ test('the manual setup ends in a healthy cluster, whose keys the CLI finds', asy
   expect(await readdir(join(root, 'app'))).toContain('client.crt')
 })
 
-test('the workflow without a cluster file creates a healthy cluster', async () => {
+test("the README's first workflow creates a healthy cluster without any other file, and prints its latencies", async () => {
   const { here, github } = await paste(commandsOf(PAGE))
-  const job = JSON.parse(own(JSON.stringify(workflowsOn(PAGE)[0]!.jobs['deploy']))) as Job
-  const { action } = await runJob(job, here, secretsOf(job, github), await releaseInputs())
+  const job = JSON.parse(own(JSON.stringify(workflowsOn('README.md')[0]!.jobs['deploy']))) as Job
+  const { action, stdout } = await runJob(job, here, secretsOf(job, github), await releaseInputs())
   passed(action!)
+  expect(Object.keys(JSON.parse(stdout) as object)).toEqual(
+    HOSTS.map((host) => own(`https://192.168.1.${host}:2379`)),
+  )
 })

@@ -30,9 +30,15 @@ const NOT_RUN: Readonly<Record<string, string>> = {
 }
 
 /** Guides whose example needs preparation or values from the reader. */
-const WITH_OWN_TEST = ['authentication', 'ca-rotation', 'restore-keys', 'uninstall', 'upgrading'].map(
-  (name) => `docs/${name}.md`,
-)
+const WITH_OWN_TEST = [
+  'authentication',
+  'ca-rotation',
+  'members',
+  'restore-keys',
+  'settings',
+  'uninstall',
+  'upgrading',
+].map((name) => `docs/${name}.md`)
 
 const GUIDES = [...projectPages().keys()].filter(
   (path) =>
@@ -146,10 +152,35 @@ test('docs/members.md: the first example replaces a member, after docs/secrets.m
   const { hosts } = parse(withLabAddresses(blocksOf('docs/members.md', 'yaml')[0]!)) as { hosts: string }
   setInClusterFile('hosts', hosts)
   onTestFinished(() => setInClusterFile('hosts', hosts.replace(/.* leave\n/, '')))
-  const { action } = await start(README_JOBS.get('deploy')!)
-  passed(action!)
-  expect(action!.outputs['latencies']).toContain(withLabAddresses('192.168.1.4'))
-  expect(action!.outputs['latencies']).not.toContain(withLabAddresses('192.168.1.3'))
+  await paste('etcd-deploy deploy production')
+  const { latencies } = await statusOutputs()
+  expect(latencies).toContain(withLabAddresses('192.168.1.4'))
+  expect(latencies).not.toContain(withLabAddresses('192.168.1.3'))
+})
+
+test('docs/settings.md: the example sets two flags, and a deploy without them removes them again', async () => {
+  const before = readFileSync(clusterFile(), 'utf8')
+  const flags = (): Promise<string> => lab.on(1, 'tr "\\0" " " </proc/$(pgrep -x etcd)/cmdline')
+  const example = parse(blocksOf('docs/settings.md', 'yaml')[0]!) as Context
+  setInClusterFile('etcd-args', example['etcd-args'])
+  await paste(`${firstCliExample('docs/settings.md')!} --soak 0s`)
+  expect(await flags()).toMatch(/--heartbeat-interval=200 .*--election-timeout=2000/)
+  writeFileSync(clusterFile(), before)
+  await paste(`${firstCliExample('docs/settings.md')!} --soak 0s`)
+  expect(await flags()).not.toContain('--heartbeat-interval')
+})
+
+test('docs/lost-quorum.md: the example rebuilds the cluster from the member that kept its data', async () => {
+  await etcdctl('put /greeting before-the-outage')
+  const rebuild = blocksOf('docs/lost-quorum.md', 'sh').find((text) => text.includes('--force-new-cluster'))!
+  const command = await withClusterId(rebuild)
+  const others = describedInputs(clusterFile())['hosts']!.trim().split('\n').slice(1)
+  for (const address of others) {
+    const host = lab.hosts.findIndex((each) => each.address === address) + 1
+    await lab.on(host, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
+  }
+  await paste(command)
+  expect(await etcdctl('get /greeting')).toContain('before-the-outage')
 })
 
 test('docs/hooks.md: the first example drains and enables each member during a restart', async () => {
@@ -178,8 +209,8 @@ test('docs/restore.md: the example discards a write that followed the backup', a
   expect(await etcdctl('get /greeting')).toContain('before-the-backup')
 })
 
-test.each(['deploy', 'health'])("README.md: the %s job prints each member's latency", async (id) => {
-  const job = await start(README_JOBS.get(id)!)
+test("README.md: the health job prints each member's latency", async () => {
+  const job = await start(README_JOBS.get('health')!)
   passed(job.action!)
   const hosts = describedInputs(clusterFile())['hosts']!.trim().split('\n')
   expect(JSON.parse(job.stdout)).toEqual(
@@ -220,13 +251,16 @@ test('README.md: the upgrade job applies only the approved plan', async () => {
   passed(upgrade.action!)
   expect(upgrade.action!.outputs['version']).toBe(NEWER)
 
-  const again = await start(README_JOBS.get('deploy')!)
-  expect(again.action!.outputs).toMatchObject({ failure: '', changed: 'false', version: NEWER })
+  const again = await start(README_JOBS.get('plan')!)
+  expect(again.action!.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
 })
 
 // The remaining tests come last, because the README's jobs cannot manage the cluster after them.
 
-test('docs/ca-rotation.md: the examples replace the CA, and the CLI then finds the new key', async () => {
+test('docs/ca-rotation.md: the examples replace a CA whose key is lost, and the CLI then finds the new key', async () => {
+  await paste(
+    'rm ~/.config/etcd-deploy/192.168.1.1/ca-key.pem\netcd-deploy health production\netcd-deploy backup production',
+  )
   const created = join(home, 'new-ca')
   const createCa = blocksOf('docs/manual-setup.md', 'sh').find((text) => text.includes('openssl req'))!
   await paste(`mkdir ${created}\ncd ${created}\n${createCa.replace('CN = etcd-ca', 'CN = etcd-ca-2')}`)
@@ -243,7 +277,7 @@ test('docs/authentication.md: the examples enable authentication and delete a us
   const example = parse(blocksOf('docs/authentication.md', 'yaml')[0]!) as Context
   const secrets = { 'user-passwords': `patroni=${randomUUID()}`, 'etcd-password': randomUUID() }
   for (const [name, value] of Object.entries(example)) {
-    if (!(name in secrets)) setInClusterFile(name, name === 'users' ? parse(value) : value)
+    if (!(name in secrets)) setInClusterFile(name, value)
   }
   for (const [name, value] of Object.entries(secrets))
     writeFileSync(join(home, withLabAddresses('.config/etcd-deploy/192.168.1.1'), name), value, {
@@ -252,6 +286,12 @@ test('docs/authentication.md: the examples enable authentication and delete a us
   await paste('etcd-deploy deploy production')
   expect(await etcdctl('auth status')).toContain('Authentication Status: true')
   expect(await paste(firstCliExample('docs/authentication.md')!)).toContain('User app deleted')
+})
+
+test("docs/uninstall.md: a member restarts after etcd-deploy's files are removed from its host", async () => {
+  await lab.on(2, blocksOf('docs/uninstall.md', 'sh').at(-1)!)
+  expect(await lab.on(2, 'systemctl restart etcd && ls -A /usr/local/bin')).not.toContain('.etcd')
+  await paste('etcd-deploy health production')
 })
 
 test('docs/uninstall.md: the examples stop etcd and remove its files', async () => {
