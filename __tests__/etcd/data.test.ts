@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { endpointHashKv, moveLeader, snapshotSave, statusAsStranger } from '../../src/etcd/api/etcdctl.js'
 import { parseAuthenticationStatus, hashKvAnswer, parseEndpointHashKv } from '../../src/etcd/api/replies.js'
+import { exitReasonInJournal } from '../../src/etcd/exit-reason.js'
 import {
   checkV2Store,
   computeClusterId,
@@ -233,4 +234,14 @@ describe('detecting whether authentication is enabled', () => {
   ])('gives the right answer for the etcdctl result %j', (result, on) => {
     expect(parseAuthenticationStatus(result)).toBe(on)
   })
+})
+
+it('recognizes a truncated database by the exit reason that is taken from the journal', () => {
+  const journal = [
+    'etcd[71]: unexpected fault address 0x7f3c1c0ca000',
+    'etcd[71]: fatal error: fault',
+    'etcd[71]: [signal SIGBUS: bus error code=0x2 addr=0x7f3c1c0ca000 pc=0x9c5d0e]',
+    'systemd[1]: etcd.service: Main process exited, code=exited, status=2/INVALIDARGUMENT',
+  ].map((line) => `2026-11-24T21:15:57+0000 host ${line}`)
+  expect(showsDamagedData(exitReasonInJournal(journal.join('\n')).said)).toBe(true)
 })

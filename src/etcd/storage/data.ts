@@ -22,7 +22,9 @@ const DAMAGE_PATTERNS = [
   /\bfailed to (?:read|open) WAL\b/,
   /\binvalid database\b|\bchecksum error\b|\bfile size too small\b/,
   /\binvalid meta pages\b|\binvalid freelist page\b|\bfailed to get all reachable pages\b/,
-  /\bPage expected to be\b|\bpage \d+ already freed\b|\bunexpected fault address\b/,
+  /\bPage expected to be\b|\bpage \d+ already freed\b/,
+  // Go ends with this when bbolt reads past the end of its mapped file (sigpanic in runtime/signal_unix.go).
+  /^fatal error: fault$/,
   /\bdoes not match with snapshot\b|\bof the backend is missing\b/,
   /\btocommit\(\d+\) is out of range\b/,
   /\bfailed to find database snapshot file\b/,
@@ -34,7 +36,7 @@ const DAMAGE_PATTERNS = [
 const OBSTACLES =
   /permission denied|no space left|read-only file system|input\/output error|too many open files|cannot allocate memory|already locked/i
 
-/** Checks whether the last output of a member shows that it exited because its data is damaged. */
+/** Checks whether the fatal log line of a member shows that it exited because its data is damaged. */
 export const showsDamagedData = (output: string): boolean =>
   !OBSTACLES.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output))
 
