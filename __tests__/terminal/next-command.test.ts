@@ -23,6 +23,11 @@ it.each<[string, AdvisedRun, string | undefined]>([
   ['deploy prod --tls on', { set: { tls: '', layout: '' } }, 'deploy prod --layout='],
   ['health prod --version 3.6.1 --fail-on warning --ssh-user me', DEPLOY, 'deploy prod --ssh-user me'],
   ['health prod --health-timeout 5s', DEPLOY, 'deploy prod'],
+  [
+    'health prod --ssh-user monitor --ssh-private-key @monitor.key',
+    { set: { operation: 'defrag', 'ssh-user': 'DEPLOY_USER' } },
+    'defrag prod --ssh-user DEPLOY_USER --ssh-private-key @FILE',
+  ],
   ['defrag prod --allow-downtime --expect-plan ab', DEPLOY, 'deploy prod'],
   ['deploy prod --expect-plan ab --no-canary', {}, 'deploy prod --expect-plan ab --no-canary'],
   ['deploy prod --ca-key @~/key.pem', {}, 'deploy prod --ca-key @~/key.pem'],

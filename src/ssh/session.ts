@@ -162,7 +162,7 @@ const noCommandsAdvice = (said: string, user: string): string => {
     return `remove the expiry date of the account ${user} there: ${shell`chage -E -1 ${user}`}`
   }
   if (/account.{0,40}not available|nologin/is.test(said)) {
-    return `give ${user} a shell there: ${shell`usermod -s /bin/sh ${user}`}`
+    return `set ssh-user to the login that you deploy with; if that is ${user}, give it a shell there: ${shell`usermod -s /bin/sh ${user}`}`
   }
   if (/sftp/i.test(said)) {
     return `let ${user} run commands there: its sshd_config allows this login file transfers only (ForceCommand internal-sftp)`

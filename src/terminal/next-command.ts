@@ -36,6 +36,9 @@ export const commandBuilder =
       if (value !== '' || name in source.origins || name in source.variables) options.set(name, [value])
       else options.delete(name)
     }
+    // The key belongs to the login that the advice replaces.
+    if ('ssh-user' in changes && source.read('ssh-private-key') !== '')
+      options.set('ssh-private-key', ['@FILE'])
     const words = [...options].flatMap(([name, values]) =>
       values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')),
     )

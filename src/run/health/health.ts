@@ -19,6 +19,7 @@ import {
   type ReconnectingCollector,
   reconnectingCollector,
 } from './reconnecting-collector.js'
+import { withRepairLogin } from './repair-login.js'
 import { healthWithoutRoot } from './without-root.js'
 
 /**
@@ -44,7 +45,12 @@ export const healthFromRunner = (run: Run): Promise<void> =>
  * It changes no host, but if the inputs ask for that, it measures writes, checks the age of snapshots and
  * issues client certificates.
  */
-export const health = async (run: Run): Promise<void> => {
+export const health = (run: Run): Promise<void> =>
+  checkHealth(run).catch((error: unknown) => {
+    throw withRepairLogin(error, run.progress.readings?.from)
+  })
+
+const checkHealth = async (run: Run): Promise<void> => {
   if (run.inputs.desired.endpoints.length > 0) await healthFromRunner(run)
   else
     await withLocatedMembers(

@@ -1,0 +1,34 @@
+/** A check without root or with `endpoints` has a login that can repair nothing, so its advice names another. */
+import { Failure, type Problem } from '../../failure.js'
+import type { SignalSource } from '../../health/signals.js'
+import type { HealthVerdict } from '../../health/verdict.js'
+
+const REPAIR_LOGIN = {
+  metrics: 'with the ssh-user and SSH key that you deploy with, because this login cannot become root',
+  endpoints: 'with hosts and the SSH login that you deploy with, instead of endpoints',
+}
+
+/** Covers the advice of warnings, and advice that has no exact command. */
+export const repairLoginNotes = ({ findings }: HealthVerdict, from: SignalSource): readonly string[] =>
+  from === 'hosts' || findings.length === 0
+    ? []
+    : [`run any command or operation that repairs the cluster ${REPAIR_LOGIN[from]}`]
+
+/** Changes the login in each step of a failure that advises a run other than a check. */
+export const withRepairLogin = (error: unknown, from: SignalSource = 'hosts'): unknown => {
+  if (from === 'hosts' || !(error instanceof Failure)) return error
+  const withLogin = <Step extends Problem>(step: Step): Step => {
+    const { next, nextRun } = step
+    if ((nextRun?.set?.['operation'] ?? 'health') === 'health') return step
+    return {
+      ...step,
+      next: `${REPAIR_LOGIN[from]}: ${next}`,
+      nextRun: { ...nextRun, set: { ...nextRun?.set, 'ssh-user': 'DEPLOY_USER' } },
+    }
+  }
+  const { problems } = error.facts
+  return new Failure({
+    ...withLogin(error.facts),
+    ...(problems && { problems: new Map([...problems].map(([text, step]) => [text, withLogin(step)])) }),
+  })
+}
