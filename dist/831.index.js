@@ -2208,6 +2208,9 @@ const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore
 		else
 			options.delete(name);
 	}
+	// The key belongs to the login that the advice replaces.
+	if ('ssh-user' in changes && source.read('ssh-private-key') !== '')
+		options.set('ssh-private-key', ['@FILE']);
 	const words = [...options].flatMap(([name, values]) => values.flatMap((value) => optionWords(name, canShowValue(name, value, redact) ? value : '@FILE')));
 	const cluster = source.cluster ? [source.cluster.name] : [];
 	return (0,advised_command/* shell */.vf) `etcd-deploy ${[operation, ...cluster, ...words]}`;
@@ -6361,7 +6364,9 @@ const DAMAGE_PATTERNS = [
 	/\bfailed to (?:read|open) WAL\b/,
 	/\binvalid database\b|\bchecksum error\b|\bfile size too small\b/,
 	/\binvalid meta pages\b|\binvalid freelist page\b|\bfailed to get all reachable pages\b/,
-	/\bPage expected to be\b|\bpage \d+ already freed\b|\bunexpected fault address\b/,
+	/\bPage expected to be\b|\bpage \d+ already freed\b/,
+	// Go ends with this when bbolt reads past the end of its mapped file (sigpanic in runtime/signal_unix.go).
+	/^fatal error: fault$/,
 	/\bdoes not match with snapshot\b|\bof the backend is missing\b/,
 	/\btocommit\(\d+\) is out of range\b/,
 	/\bfailed to find database snapshot file\b/,
@@ -9771,15 +9776,23 @@ var addresses = __webpack_require__(52718);
 
 
 
+const sharedWarnings = (members) => (0,group_by/* groupBy */.$)(members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))), ({ risk }) => risk).map((group) => {
+	const names = group.map(({ name }) => name);
+	return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' };
+});
 const SAFE_SETTINGS = (0,rule/* memberRule */.Rc)({
 	kind: 'settings',
-	title: 'No setting is insecure or risky',
+	title: 'No setting is known to be broken or to endanger the data',
 	subject: 'insecure or risky settings of the members',
 	signal: ({ settingRisks }) => settingRisks,
-	evaluate: (members) => (0,group_by/* groupBy */.$)(members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))), ({ risk }) => risk).map((group) => {
-		const names = group.map(({ name }) => name);
-		return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' };
-	}),
+	evaluate: sharedWarnings,
+});
+const SETTING_ADVICE = (0,rule/* memberRule */.Rc)({
+	kind: 'settings',
+	title: 'No setting weakens a member',
+	subject: 'weak settings',
+	signal: ({ settingAdvice }) => (settingAdvice?.length ? (0,signal/* knownSignal */.GK)(settingAdvice) : undefined),
+	evaluate: (members) => sharedWarnings(members).map((finding) => ({ ...finding, isAdvice: true })),
 });
 const isLoopbackUrl = (url) => (0,addresses/* isLoopbackAddress */.Ow)((0,cluster_member/* bareHost */.n0)((0,cluster_member/* urlHostname */.ry)(url)));
 const ADVERTISES_OWN_ADDRESS = (0,rule/* clusterRule */.pR)({
@@ -9822,6 +9835,7 @@ const ADVERTISES_TLS = (0,rule/* clusterRule */.pR)({
 			members: [members.find(({ health }) => health.memberId === id)?.name ?? name],
 			cause: `${name} serves clients without TLS at ${urls.join(', ')}: anyone who can reach that address can read and write all data, unless authentication is on`,
 			next: 'move the cluster to TLS (docs/enable-tls.md)',
+			isAdvice: !urls.every(servesTls),
 			...(urls.every(servesTls) && {
 				cause: `${name} advertises ${urls.join(', ')}, although that port serves TLS, so clients that use the member list fail or connect without TLS`,
 				next: 'change --advertise-client-urls to https',
@@ -9942,6 +9956,7 @@ const HEALTH_RULES = [
 	SAFE_SETTINGS,
 	ADVERTISES_OWN_ADDRESS,
 	ADVERTISES_TLS,
+	SETTING_ADVICE,
 	maintenance/* NO_MAINTENANCE */.O3,
 ];
 
@@ -9986,7 +10001,10 @@ const evaluateHealth = (signals) => {
 		const evaluation = check(input);
 		return evaluation ? { ...rule, ...evaluation } : [];
 	});
-	const found = results.flatMap((result) => result.findings);
+	// An alert that never ends hides the next one, so permanent advice is only a note.
+	const isNote = ({ isAdvice }) => isAdvice === true && !input.reportsPast;
+	const all = results.flatMap((result) => result.findings);
+	const found = all.filter((finding) => !isNote(finding));
 	const gaps = results.flatMap((result) => result.gaps);
 	const findings = (0,ranking/* rankFindings */.J)([...found, ...uncheckedWarnings(gaps, found.filter(health_finding/* isError */.bJ))]);
 	const errors = findings.filter(health_finding/* isError */.bJ);
@@ -9995,6 +10013,7 @@ const evaluateHealth = (signals) => {
 	const notes = [
 		...(answers && !expected.members ? membershipNotes(answers) : []),
 		...(mixed === undefined ? [] : [mixed]),
+		...all.filter(isNote).map(health_finding/* findingMessage */.pG),
 	];
 	return {
 		healthy: errors.length === 0 && state.endpoints.every(({ healthy }) => healthy),
@@ -10006,11 +10025,9 @@ const evaluateHealth = (signals) => {
 			...(error.symptom && { symptom: error.symptom }),
 		})),
 		findings,
-		rules: results.map(({ kind, title, ...evaluation }) => ({
-			kind,
-			title,
-			result: ruleOutcome(kind, evaluation),
-		})),
+		rules: results
+			.filter((result) => result.findings.length === 0 || !result.findings.every(isNote))
+			.map(({ kind, title, ...evaluation }) => ({ kind, title, result: ruleOutcome(kind, evaluation) })),
 		...(notes.length > 0 && { notes }),
 		...(unchecked.length > 0 && { unchecked }),
 		...(data?.divergence && { divergence: data.divergence }),
@@ -10059,7 +10076,7 @@ const memberCause = (subject, predicate) => ({
 	subject,
 });
 const withoutUnreportedFields = (finding) => {
-	const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, explains, ...reported } = finding;
+	const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, isAdvice, explains, ...reported } = finding;
 	return reported;
 };
 const isError = ({ severity }) => severity === 'error';
@@ -15496,11 +15513,14 @@ const readRelease = (form, asked) => {
 		if (advice !== undefined)
 			form.warn(advice);
 	}
-	if (downloadBaseUrl?.startsWith('http:') && !archive && archiveSha256?.length === 0) {
+	// A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
+	const isCheck = asked !== undefined && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_2__/* .isHealthCheck */ .v9)(asked.operation);
+	const isPlain = mirror?.startsWith('http:') && !archive;
+	if (isPlain && !isCheck && archiveSha256?.length === 0) {
 		form.warn(`download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
 			'download from others on the network; a SHA256SUMS from the same mirror does not');
 	}
-	if (mirror?.startsWith('http:') && !archive && mirror !== downloadBaseUrl)
+	if (isPlain && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
 		form.warn('download-base-url sends its login without TLS, so others on the network can read it');
 	return (0,_form_js__WEBPACK_IMPORTED_MODULE_11__/* .ifComplete */ .vJ)({ version, downloadBaseUrl, archive, archiveSha256 });
 };
@@ -29133,6 +29153,7 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ge: function() { return /* binding */ otherEtcdNotes; },
 /* harmony export */   MA: function() { return /* binding */ fullDatabases; },
+/* harmony export */   e8: function() { return /* binding */ riskySettings; },
 /* harmony export */   f0: function() { return /* binding */ riskWarnings; },
 /* harmony export */   i: function() { return /* binding */ quotaOfMember; }
 /* harmony export */ });
@@ -29158,15 +29179,19 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 
 
 
-const riskWarnings = (desired, host, keepsUnit = false) => [
-	...flagRisks(desired, host).map(({ flag, danger, isAsked }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(host.member, `its etcd runs with ${flag}, which ${danger}; ` +
-		(isAsked
-			? 'it stays until you remove it from etcd-args, which restarts the members'
-			: keepsUnit
-				? 'remove it where it is set, then run the restart operation'
-				: 'the next deploy that restarts the member removes the flag'))),
-	...variableRisks(desired, host).map(({ variable, danger }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(host.member, `${variable} ${danger}; unset it there, then run the restart operation`)),
+const riskySettings = (desired, host, keepsUnit = false) => [
+	...flagRisks(desired, host).map(({ name, flag, danger, isAsked }) => ({
+		name,
+		text: `its etcd runs with ${flag}, which ${danger}; ` +
+			(isAsked
+				? 'it stays until you remove it from etcd-args, which restarts the members'
+				: keepsUnit
+					? 'remove it where it is set, then run the restart operation'
+					: 'the next deploy that restarts the member removes the flag'),
+	})),
+	...variableRisks(desired, host),
 ];
+const riskWarnings = (desired, host, keepsUnit = false) => riskySettings(desired, host, keepsUnit).map(({ text }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(host.member, text));
 const isNeededForTls = (host, name) => (name === 'auto-tls' || name === 'peer-auto-tls') && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__/* .usesAutoTls */ .l3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.known ?? [], name);
 const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value, from }) => {
 	if (value === undefined || from === 'variable' || isNeededForTls(host, name))
@@ -29174,7 +29199,9 @@ const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IM
 	const dashed = `--${name}`;
 	const isAsked = etcd.args.some((flag) => flag.name === name);
 	const danger = describeRisk({ name, value }, isAsked);
-	return danger === undefined ? [] : [{ flag: `${dashed}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(dashed, value)}`, danger, isAsked }];
+	return danger === undefined
+		? []
+		: [{ name, flag: `${dashed}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(dashed, value)}`, danger, isAsked }];
 });
 const variableRisks = (desired, host) => {
 	const next = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .nextStartOf */ .fp)(desired, host)?.variables ?? [];
@@ -29182,12 +29209,11 @@ const variableRisks = (desired, host) => {
 	const all = new Map([...now, ...next].map((variable) => [variable.name, variable]));
 	return [...all.values()].flatMap((variable) => {
 		const name = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .flagForVariable */ .oE)(variable.name);
-		const danger = name === undefined || isNeededForTls(host, name)
-			? undefined
-			: describeRisk({ name, value: variable.value ?? '' });
-		return danger === undefined
-			? []
-			: [{ variable: `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .formatVariable */ .Sz)(variable)} (${variable.source})`, danger }];
+		if (name === undefined || isNeededForTls(host, name))
+			return [];
+		const danger = describeRisk({ name, value: variable.value ?? '' });
+		const text = `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .formatVariable */ .Sz)(variable)} (${variable.source}) ${danger}; unset it there, then run the restart operation`;
+		return danger === undefined ? [] : [{ name, text }];
 	});
 };
 const describeRisk = (flag, isAsked = false) => {
@@ -33222,7 +33248,7 @@ __webpack_require__.d(__webpack_exports__, {
   zf: function() { return /* binding */ gateOnHealth; }
 });
 
-// UNUSED EXPORTS: verdictWarnings
+// UNUSED EXPORTS: releaseNotes, verdictWarnings
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
@@ -33303,7 +33329,10 @@ var abort = __webpack_require__(2343);
 var health_failure = __webpack_require__(33638);
 // EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
+// EXTERNAL MODULE: ./src/run/health/repair-login.ts
+var repair_login = __webpack_require__(73223);
 ;// CONCATENATED MODULE: ./src/run/health/check.ts
+
 
 
 
@@ -33417,27 +33446,32 @@ const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, f
 };
 const gateOnHealth = (run, collector) => run.part(collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint', async () => {
 	const began = performance.now();
-	const { verdict, isStopped } = await assessHealth(run, collector);
+	const { verdict: assessed, isStopped } = await assessHealth(run, collector);
+	const notes = [
+		...(assessed.notes ?? []),
+		...releaseNotes(assessed, run.inputs.desired.operation),
+		...(0,repair_login/* repairLoginNotes */.k)(assessed, collector.from),
+	];
+	const verdict = { ...assessed, ...(notes.length > 0 && { notes }) };
 	run.progress.verdict = verdict;
 	for (const line of (0,lines/* verdictLines */.rz)(verdict, collector.from))
 		run.ci.info(line);
-	for (const warning of verdictWarnings(verdict, run.inputs.desired.operation))
+	for (const warning of verdictWarnings(verdict))
 		run.ci.warning(warning);
 	if (verdict.healthy)
 		return;
 	const failure = (0,health_failure/* unhealthyFailure */.L)(run, verdict, performance.now() - began);
 	throw failure.withFacts(isStopped ? { what: 'the cluster is not healthy, because it is stopped' } : {});
 });
-const verdictWarnings = (verdict, operation) => {
-	const versions = new Set(verdict.endpoints.map(({ version }) => version).filter(Boolean));
-	return [
-		...(0,advice/* alarmWarnings */.Z3)(verdict, (0,advice/* healthAdvice */.z8)(verdict, { askedFrom: 'hosts' })),
-		...verdict.findings.filter(({ severity }) => severity === 'warning').map(finding/* findingMessage */.pG),
-		// A deploy gives this advisory for the requested release instead.
-		...(operations/* OPERATIONS */.xb[operation].configuresMembers
-			? []
-			: [...versions].flatMap((version) => (0,etcd/* releaseWarning */.SN)(version) ?? [])),
-	];
+const verdictWarnings = (verdict) => [
+	...(0,advice/* alarmWarnings */.Z3)(verdict, (0,advice/* healthAdvice */.z8)(verdict, { askedFrom: 'hosts' })),
+	...verdict.findings.filter(({ severity }) => severity === 'warning').map(finding/* findingMessage */.pG),
+];
+const releaseNotes = ({ endpoints }, operation) => {
+	const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean));
+	return operations/* OPERATIONS */.xb[operation].configuresMembers
+		? []
+		: [...versions].flatMap((version) => (0,etcd/* releaseWarning */.SN)(version) ?? []);
 };
 
 
@@ -34231,6 +34265,45 @@ const earlyReadTimer = (desired, sites, { cluster }) => {
 
 /***/ }),
 
+/***/ 73223:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   h: function() { return /* binding */ withRepairLogin; },
+/* harmony export */   k: function() { return /* binding */ repairLoginNotes; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+
+const REPAIR_LOGIN = {
+	metrics: 'with the ssh-user and SSH key that you deploy with, because this login cannot become root',
+	endpoints: 'with hosts and the SSH login that you deploy with, instead of endpoints',
+};
+const repairLoginNotes = ({ findings }, from) => from === 'hosts' || findings.length === 0
+	? []
+	: [`run any command or operation that repairs the cluster ${REPAIR_LOGIN[from]}`];
+const withRepairLogin = (error, from = 'hosts') => {
+	if (from === 'hosts' || !(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR))
+		return error;
+	const withLogin = (step) => {
+		const { next, nextRun } = step;
+		if ((nextRun?.set?.['operation'] ?? 'health') === 'health')
+			return step;
+		return {
+			...step,
+			next: `${REPAIR_LOGIN[from]}: ${next}`,
+			nextRun: { ...nextRun, set: { ...nextRun?.set, 'ssh-user': 'DEPLOY_USER' } },
+		};
+	};
+	const { problems } = error.facts;
+	return new _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR({
+		...withLogin(error.facts),
+		...(problems && { problems: new Map([...problems].map(([text, step]) => [text, withLogin(step)])) }),
+	});
+};
+
+
+/***/ }),
+
 /***/ 27429:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -34239,24 +34312,23 @@ const earlyReadTimer = (desired, sites, { cluster }) => {
 /* harmony export */   v: function() { return /* binding */ inspectRunningMembers; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(61077);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77584);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(97918);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(25427);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(1633);
-/* harmony import */ var _health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(97621);
-/* harmony import */ var _health_signal_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(34144);
-/* harmony import */ var _host_lock_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(62703);
-/* harmony import */ var _host_turn_marker_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(66538);
-/* harmony import */ var _observe_health_host_signals_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90605);
-/* harmony import */ var _plan_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(17247);
-/* harmony import */ var _plan_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(49689);
-/* harmony import */ var _plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(34451);
-/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(33680);
+/* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(61077);
+/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(50322);
+/* harmony import */ var _etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77584);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(97918);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1633);
+/* harmony import */ var _health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(97621);
+/* harmony import */ var _health_signal_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(34144);
+/* harmony import */ var _host_lock_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(62703);
+/* harmony import */ var _host_turn_marker_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(66538);
+/* harmony import */ var _observe_health_host_signals_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90605);
+/* harmony import */ var _plan_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(17247);
+/* harmony import */ var _plan_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(49689);
+/* harmony import */ var _plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(34451);
+/* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(33680);
 
 
 
@@ -34275,70 +34347,75 @@ const earlyReadTimer = (desired, sites, { cluster }) => {
 
 
 
-
+const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync'];
 const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
-	const isOurs = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .isOurUnit */ .ru)(host.heading);
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .knownSettings */ .Xd)(host, config);
-	const { faults } = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeInForce */ ._1)({ settings, sockets: host.sockets, quotaBytes: undefined });
+	const isOurs = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(host.heading);
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSettings */ .Xd)(host, config);
+	const { faults } = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeInForce */ ._1)({ settings, sockets: host.sockets, quotaBytes: undefined });
 	const service = host.signals.service.ok ? host.signals.service.value : undefined;
-	const weaknesses = [
-		...(0,_plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_14__/* .settingWarnings */ .YI)(settings ?? [], isInContainer),
-		...(host.isUnconfined ? [(0,_plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_14__/* .sandboxWarning */ .Y5)(isOurs, settings)] : []),
-		...(host.startedAt && (0,_health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_8__/* .hasUnloadedCa */ .P9)(discovery?.pems ?? host.pems, host.startedAt) ? [_plan_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_12__/* .CA_NOT_LOADED */ .hq] : []),
+	const risks = (0,_plan_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .riskySettings */ .e8)(desired, { ...host, config }, !isOurs);
+	const advice = [
+		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
+		...(0,_plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_13__/* .settingWarnings */ .YI)(settings ?? [], isInContainer),
+		...(host.isUnconfined ? [(0,_plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_13__/* .sandboxWarning */ .Y5)(isOurs, settings)] : []),
+	];
+	const warnings = [
+		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? text : [])),
+		...(host.startedAt && (0,_health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_7__/* .hasUnloadedCa */ .P9)(discovery?.pems ?? host.pems, host.startedAt) ? [_plan_certificates_outdated_ca_js__WEBPACK_IMPORTED_MODULE_11__/* .CA_NOT_LOADED */ .hq] : []),
 		// A member opens some of its ports only at the end of its start.
 		...(service?.activeState === 'activating' ? [] : faults.map(({ problem }) => problem)),
-		...(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .misadvertisedUrls */ .pY)(settings ?? []).map((url) => `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`),
+		...(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .misadvertisedUrls */ .pY)(settings ?? []).map((url) => `it advertises ${url}, but serves only TLS on that port, so clients that use the member list fail; ${isOurs ? 'the deploy operation corrects the unit' : 'correct --advertise-client-urls, then restart it'}`),
 		...(service?.forcesNewClusterIn ? [forcedStartWarning(service.forcesNewClusterIn)] : []),
-		...(host.switchTimer && desired.operation !== 'deploy' ? [(0,_plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_14__/* .unprovenSwitchWarning */ .GV)(host.switchTimer)] : []),
+		...(host.switchTimer && desired.operation !== 'deploy' ? [(0,_plan_warnings_weak_settings_js__WEBPACK_IMPORTED_MODULE_13__/* .unprovenSwitchWarning */ .GV)(host.switchTimer)] : []),
 		// While a run holds the lock, the turn may be in progress.
-		...(!host.lockHolder && host.turns.some(_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_16__/* .waitsForHook */ .ju) ? [MAY_BE_DRAINED] : []),
+		...(!host.lockHolder && host.turns.some(_cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_15__/* .waitsForHook */ .ju) ? [MAY_BE_DRAINED] : []),
 	];
-	const risks = (0,_plan_warnings_risks_js__WEBPACK_IMPORTED_MODULE_13__/* .riskWarnings */ .f0)(desired, { ...host, config }, !isOurs);
-	return [...risks.map((text) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .partsOf */ .CI)(text).text), ...weaknesses];
+	return { warnings, advice };
 };
 const MAY_BE_DRAINED = 'it may still be drained, because after-member has not succeeded since an earlier run began its turn; repeat that run with the hook, or with the command true as after-member if the member is back in service';
 const forcedStartWarning = (source) => `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`;
 const hostGaps = (gap) => ({ certificates: gap, settingRisks: gap, host: gap });
-const withoutHostSignals = (reason) => hostGaps((0,_health_signal_js__WEBPACK_IMPORTED_MODULE_17__/* .expectedGap */ .Jz)(reason));
+const withoutHostSignals = (reason) => hostGaps((0,_health_signal_js__WEBPACK_IMPORTED_MODULE_16__/* .expectedGap */ .Jz)(reason));
 const filesOfOtherRuns = (desired, site) => ({
-	lock: (0,_host_lock_js__WEBPACK_IMPORTED_MODULE_9__/* .lockFilePath */ .zq)((0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_15__/* .locksOf */ .aZ)({ desired, sites: [site] })[0].serviceName),
-	turn: (0,_host_turn_marker_js__WEBPACK_IMPORTED_MODULE_10__/* .turnMarkerPath */ .$O)(site.layout.serviceName, {}),
+	lock: (0,_host_lock_js__WEBPACK_IMPORTED_MODULE_8__/* .lockFilePath */ .zq)((0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_14__/* .locksOf */ .aZ)({ desired, sites: [site] })[0].serviceName),
+	turn: (0,_host_turn_marker_js__WEBPACK_IMPORTED_MODULE_9__/* .turnMarkerPath */ .$O)(site.layout.serviceName, {}),
 });
 const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, sites) => {
 	const reasons = new Map();
-	const replies = await Promise.all(sites.map((site) => (0,_observe_health_host_signals_js__WEBPACK_IMPORTED_MODULE_11__/* .inspectMemberHost */ .Z)(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}).then((host) => ({
+	const replies = await Promise.all(sites.map((site) => (0,_observe_health_host_signals_js__WEBPACK_IMPORTED_MODULE_10__/* .inspectMemberHost */ .Z)(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}).then((host) => ({
 		...host,
 		pems: site.discovery?.pems ?? host.pems,
-		warnings: runningWarnings(desired, host, site.discovery),
-		settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .knownSettings */ .Xd)(host, site.discovery?.config),
-	}), (error) => void reasons.set(site.member, (0,_failure_js__WEBPACK_IMPORTED_MODULE_7__/* .errorClause */ .Y7)(error)))));
+		...runningWarnings(desired, host, site.discovery),
+		settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSettings */ .Xd)(host, site.discovery?.config),
+	}), (error) => void reasons.set(site.member, (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .errorClause */ .Y7)(error)))));
 	const hosts = replies.filter((host) => host !== undefined);
 	return {
 		members: desired.members.map(({ name }) => {
 			const host = hosts.find(({ member }) => member === name);
 			if (host === undefined)
-				return hostGaps((0,_health_signal_js__WEBPACK_IMPORTED_MODULE_17__/* .unexpectedGap */ .wu)(reasons.get(name) ?? 'there is no login as root to the host'));
+				return hostGaps((0,_health_signal_js__WEBPACK_IMPORTED_MODULE_16__/* .unexpectedGap */ .wu)(reasons.get(name) ?? 'there is no login as root to the host'));
 			return {
 				certificates: { ok: true, value: host.pems },
 				settings: host.settings,
 				settingRisks: host.settings || host.warnings.length > 0
-					? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_17__/* .knownSignal */ .GK)(host.warnings)
-					: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_17__/* .expectedGap */ .Jz)('the settings of etcd could not be read'),
+					? (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_16__/* .knownSignal */ .GK)(host.warnings)
+					: (0,_health_signal_js__WEBPACK_IMPORTED_MODULE_16__/* .expectedGap */ .Jz)('the settings of etcd could not be read'),
+				settingAdvice: host.advice,
 				host: { ok: true, value: host.signals },
-				quota: (0,_etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_18__/* .quotaInSettings */ .h8)(host.settings),
-				timeouts: host.settings && (0,_etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_3__/* .timeoutsInSettings */ .pP)(host.settings),
+				quota: (0,_etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_17__/* .quotaInSettings */ .h8)(host.settings),
+				timeouts: host.settings && (0,_etcd_api_vital_signs_js__WEBPACK_IMPORTED_MODULE_2__/* .timeoutsInSettings */ .pP)(host.settings),
 			};
 		}),
 		certificates: hosts.map(({ pems }) => pems),
-		requestMs: (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .requestTimeoutMs */ .Hl)(desired, hosts),
+		requestMs: (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .requestTimeoutMs */ .Hl)(desired, hosts),
 		mayBeRestoring: reasons.size > 0 || hosts.some(({ isRestoring }) => isRestoring),
 		otherRun: hosts.find(({ lockHolder }) => lockHolder)?.lockHolder,
 		readings: hosts.map(({ member, pems, settings }) => ({
 			of: member,
-			certificateDaysLeft: (0,_health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_8__/* .certificateDaysLeft */ .oe)([pems], startedAt),
-			quota: (0,_etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_18__/* .quotaInSettings */ .h8)(settings),
-			servesTls: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .servesClientsWithTls */ .YR)(settings ?? []),
+			certificateDaysLeft: (0,_health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_7__/* .certificateDaysLeft */ .oe)([pems], startedAt),
+			quota: (0,_etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_17__/* .quotaInSettings */ .h8)(settings),
+			servesTls: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .servesClientsWithTls */ .YR)(settings ?? []),
 		})),
 	};
 };
@@ -35040,6 +35117,8 @@ const reconnectingCollector = (run, first) => {
 	};
 };
 
+// EXTERNAL MODULE: ./src/run/health/repair-login.ts
+var repair_login = __webpack_require__(73223);
 // EXTERNAL MODULE: ./src/cluster/places.ts
 var places = __webpack_require__(48864);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
@@ -35267,6 +35346,7 @@ const failureByMetrics = (failure, verdict, { metricsUrl, refusals }) => {
 
 
 
+
 const healthFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
 	const { etcdctl, served } = tools;
 	await (0,check/* gateOnHealth */.zf)(run, endpointCollector(run, tools)).finally(async () => {
@@ -35279,7 +35359,10 @@ const healthFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, a
 	await (0,commit_latency/* probeCommitsFromRunner */.N)(run, etcdctl);
 	await issueCheckedCertificates(run, [], await clientAccessFromRunner(run, tools));
 });
-const health = async (run) => {
+const health = (run) => checkHealth(run).catch((error) => {
+	throw (0,repair_login/* withRepairLogin */.h)(error, run.progress.readings?.from);
+});
+const checkHealth = async (run) => {
 	if (run.inputs.desired.endpoints.length > 0)
 		await healthFromRunner(run);
 	else
@@ -39703,7 +39786,7 @@ const noCommandsAdvice = (said, user) => {
 		return `remove the expiry date of the account ${user} there: ${(0,advised_command/* shell */.vf) `chage -E -1 ${user}`}`;
 	}
 	if (/account.{0,40}not available|nologin/is.test(said)) {
-		return `give ${user} a shell there: ${(0,advised_command/* shell */.vf) `usermod -s /bin/sh ${user}`}`;
+		return `set ssh-user to the login that you deploy with; if that is ${user}, give it a shell there: ${(0,advised_command/* shell */.vf) `usermod -s /bin/sh ${user}`}`;
 	}
 	if (/sftp/i.test(said)) {
 		return `let ${user} run commands there: its sshd_config allows this login file transfers only (ForceCommand internal-sftp)`;
@@ -40987,4 +41070,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd7e5d6588db1e5e79dcd1e057e6bad02b340cf467630bbe5f36f956c8859c009') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0b4cc2a709c3796ee84236504bbdc31b3d6d9cf5f531052f512c5de42465d2e1') throw new Error('etcd-deploy was updated during this run; run it again');

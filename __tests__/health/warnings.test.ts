@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { alarmAdvice } from '../../src/cluster/status/alarms.js'
 import { alarmWarnings } from '../../src/health/advice.js'
 import { findingMessage } from '../../src/health/finding.js'
-import { verdictWarnings } from '../../src/run/health/check.js'
-import { IDS, member, withAlarms, withMembers, withStatus } from '../cluster/answers.fixture.js'
+import { releaseNotes, verdictWarnings } from '../../src/run/health/check.js'
+import { good, IDS, member, withAlarms, withMembers, withStatus } from '../cluster/answers.fixture.js'
 import { endpoint, verdict } from '../report/samples.js'
 import { metricsAfter } from './metrics.fixture.js'
 import { verdictOn } from './signals.fixture.js'
@@ -55,18 +55,38 @@ it("the advice for an alarm is given once, and is omitted if the run's error alr
   expect(advised(alarmAdvice('NOSPACE'))).toEqual([false, false])
 })
 
-it('an old etcd release gets one warning in the log, but no health finding', () => {
-  const endpoints = ['3.4.23', '3.4.23', ''].map((version, at) => endpoint(at + 1, { version }))
-  expect(verdictWarnings(verdict({ endpoints }), 'health')).toEqual([expect.stringContaining('3.4')])
+it('an old etcd release gets one note, but no annotation and no finding', () => {
+  const old = verdict({
+    endpoints: ['3.4.23', '3.4.23', ''].map((version, at) => endpoint(at + 1, { version })),
+  })
+  expect(verdictWarnings(old)).toEqual([])
+  expect(releaseNotes(old, 'health')).toEqual([expect.stringContaining('3.4')])
+  expect(releaseNotes(old, 'deploy')).toEqual([])
   expect(warnings({}, withStatus(0, { version: '3.4.23', storageVersion: '' }))).toEqual([])
 })
 
-it('a health check warns about a member that serves clients without TLS', () => {
-  const plain = { ...member(0), clientUrls: ['https://10.0.0.1:2379', 'http://10.0.0.1:2378'] }
-  expect(warnings({}, withMembers([plain, member(1), member(2)]))).toEqual([
-    expect.stringContaining('etcd-10.0.0.1 serves clients without TLS at http://10.0.0.1:2378: '),
-  ])
-})
+const plain = { ...member(0), clientUrls: ['https://10.0.0.1:2379', 'http://10.0.0.1:2378'] }
+const unconfined = { settingAdvice: ['etcd runs without a sandbox'] }
+
+it.each([
+  ['no-tls', {}, withMembers([plain, member(1), member(2)]), /^etcd-10.0.0.1 serves clients without TLS at /],
+  [
+    'settings',
+    { members: [unconfined, unconfined] },
+    good,
+    /^etcd-10.0.0.1, etcd-10.0.0.2: etcd runs without/,
+  ],
+])(
+  'permanent advice of the kind %s is a note, and a finding only in a diagnosis',
+  (kind, signals, answers, note) => {
+    const { findings, notes, rules } = verdictOn(signals, answers)
+    expect([findings, notes]).toEqual([[], [expect.stringMatching(note)]])
+    // The summary must neither warn, nor claim that there is nothing to advise.
+    const diagnosed = verdictOn({ ...signals, reportsPast: true }, answers)
+    expect(rules).toEqual(diagnosed.rules.filter(({ result }) => result !== 'warning'))
+    expect(diagnosed.findings).toMatchObject([{ kind, severity: 'warning' }])
+  },
+)
 
 it("a health check warns about a cluster version below the members' release, unless the run may just have upgraded them", () => {
   const held = withStatus(0, { storageVersion: '3.5.0' })

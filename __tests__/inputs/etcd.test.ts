@@ -355,4 +355,9 @@ describe('validation of the release inputs', () => {
     ])
     expect(readWith({ ...http, 'archive-sha256': 'ab'.repeat(32) }).warnings).toEqual([])
   })
+
+  it.each(['health', 'status'])('does not warn of a mirror that %s over SSH never uses', (operation) => {
+    const inputs = { ...deploy, operation, 'download-base-url': 'http://me:secret@mirror/etcd' }
+    expect(readWith(inputs).warnings).toEqual([])
+  })
 })

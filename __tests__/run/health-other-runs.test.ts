@@ -20,7 +20,9 @@ const inspect = async (rows: readonly string[], run = healthRun({ hosts: '10.0.0
   } as unknown as HostSession
   const { members, otherRun } = await inspectRunningMembers(run, [makeSite(session, run.inputs.desired)])
   const risks = members[0]!.settingRisks
-  return { commands, otherRun, isDrained: risks?.ok === true && risks.value.join().includes('drained') }
+  const warnings = risks?.ok ? risks.value : []
+  const isDrained = warnings.join().includes('drained')
+  return { commands, otherRun, isDrained, warnings, advice: members[0]!.settingAdvice }
 }
 
 it('a health check reads the run lock in the same SSH command that inspects the host', async () => {
@@ -42,3 +44,17 @@ it.each([
 ])('a health check %s', async (_, rows, isDrained) => {
   expect((await inspect(rows)).isDrained).toBe(isDrained)
 })
+
+it.each([
+  ['--force-new-cluster=true', 'warnings'],
+  ['--unsafe-no-fsync=true', 'warnings'],
+  ['--listen-client-http-urls=https://10.0.0.1:2382', 'advice'],
+  ['--listen-client-urls=http://10.0.0.1:2379', 'advice'],
+  ['--enable-pprof=true', 'advice'],
+] as const)(
+  'a health check warns only of settings that can lose data: %s is among its %s',
+  async (flag, list) => {
+    const { warnings, advice } = await inspect([`process\t${btoa(`etcd\0${flag}\0`)}`])
+    expect({ warnings, advice }).toEqual({ warnings: [], advice: [], [list]: [expect.any(String)] })
+  },
+)

@@ -27,7 +27,7 @@ it("a run downloads SHA256SUMS and the archive with the mirror's credentials, an
         : response.writeHead(401).end()
     return withServer(guarded, async ({ url }) => {
       const lines: string[] = []
-      const texts = { 'download-base-url': url.replace('//', '//ci:hunter%2F22^@') }
+      const texts = { operation: 'deploy', 'download-base-url': url.replace('//', '//ci:hunter%2F22^@') }
       const run = healthRun(texts, (line) => lines.push(line))
       const materials = makeMaterials({ ...run, place: { ...run.place, cacheDir: join(folder, 'cache') } })
       expect(await materials.archiveFor('x86_64', '9.9.9')).toMatchObject({ sha256: made.sha256 })

@@ -1,6 +1,6 @@
 import { describeMixedVersions } from '../cluster/version.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
-import { causeWithEvidence, isError } from './finding.js'
+import { causeWithEvidence, findingMessage, type HealthFinding, isError } from './finding.js'
 import { withLatency } from './latency.js'
 import { stateFromMetricsPorts } from './metrics-port.js'
 import { rankFindings } from './ranking.js'
@@ -20,7 +20,10 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
     const evaluation = check(input)
     return evaluation ? { ...rule, ...evaluation } : []
   })
-  const found = results.flatMap((result) => result.findings)
+  // An alert that never ends hides the next one, so permanent advice is only a note.
+  const isNote = ({ isAdvice }: HealthFinding): boolean => isAdvice === true && !input.reportsPast
+  const all = results.flatMap((result) => result.findings)
+  const found = all.filter((finding) => !isNote(finding))
   const gaps = results.flatMap((result) => result.gaps)
   const findings = rankFindings([...found, ...uncheckedWarnings(gaps, found.filter(isError))])
   const errors = findings.filter(isError)
@@ -33,6 +36,7 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
   const notes = [
     ...(answers && !expected.members ? membershipNotes(answers) : []),
     ...(mixed === undefined ? [] : [mixed]),
+    ...all.filter(isNote).map(findingMessage),
   ]
   return {
     healthy: errors.length === 0 && state.endpoints.every(({ healthy }) => healthy),
@@ -44,11 +48,9 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
       ...(error.symptom && { symptom: error.symptom }),
     })),
     findings,
-    rules: results.map(({ kind, title, ...evaluation }) => ({
-      kind,
-      title,
-      result: ruleOutcome(kind, evaluation),
-    })),
+    rules: results
+      .filter((result) => result.findings.length === 0 || !result.findings.every(isNote))
+      .map(({ kind, title, ...evaluation }) => ({ kind, title, result: ruleOutcome(kind, evaluation) })),
     ...(notes.length > 0 && { notes }),
     ...(unchecked.length > 0 && { unchecked }),
     ...(data?.divergence && { divergence: data.divergence }),

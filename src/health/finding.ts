@@ -27,6 +27,8 @@ export interface HealthFinding extends ReportedFinding, Omit<HealthStep, 'next'>
   readonly symptom?: Symptom
   /** The name of the alarm, if `kind` is `alarm`. */
   readonly alarm?: string
+  /** It is about how the cluster was set up, and stays as it is. Only `diagnose` reports it as a finding. */
+  readonly isAdvice?: boolean
   readonly explains?: Symptoms
   /** Set by `rankFindings` on a symptom, whose next step is then that of this cause. */
   readonly rootCause?: { readonly kind: HealthKind }
@@ -41,7 +43,8 @@ export const memberCause = (subject: string, predicate: string): FindingCause =>
 })
 
 export const withoutUnreportedFields = (finding: HealthFinding): HealthFinding => {
-  const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, explains, ...reported } = finding
+  const { nextRun, fixFirst, nextInDiagnosis, subject, symptom, alarm, isAdvice, explains, ...reported } =
+    finding
   return reported
 }
 

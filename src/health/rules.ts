@@ -23,7 +23,7 @@ import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED, WATCHERS_KEEP_UP } 
 import { SAME_DATA } from './rules/same-data.js'
 import { NO_RECENT_RESTARTS, SERVICE_RUNNING, STARTS_AT_BOOT } from './rules/service.js'
 import { SERVING, READABLE } from './rules/serving.js'
-import { SAFE_SETTINGS, ADVERTISES_OWN_ADDRESS, ADVERTISES_TLS } from './rules/settings.js'
+import { SAFE_SETTINGS, SETTING_ADVICE, ADVERTISES_OWN_ADDRESS, ADVERTISES_TLS } from './rules/settings.js'
 import { FAST_DISKS } from './rules/slow-disk.js'
 import { FAST_LINKS } from './rules/slow-link.js'
 import { CLUSTER_VERSION, NO_UNFINISHED_RESTORE } from './rules/unfinished.js'
@@ -67,5 +67,6 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   SAFE_SETTINGS,
   ADVERTISES_OWN_ADDRESS,
   ADVERTISES_TLS,
+  SETTING_ADVICE,
   NO_MAINTENANCE,
 ]

@@ -40,8 +40,10 @@ export interface MemberSignals {
   readonly certificates?: Signal<MemberPems> | undefined
   /** Absent if they are unknown. */
   readonly settings?: readonly EtcdFlag[] | undefined
-  /** Insecure or risky settings of its process. Each sentence includes the advice. */
+  /** Settings that endanger its data or do not work. Each sentence includes the advice. */
   readonly settingRisks?: Signal<readonly string[]> | undefined
+  /** Likewise, settings that only make it less secure. */
+  readonly settingAdvice?: readonly string[] | undefined
   readonly clientPort?: Signal<ClientPortReach> | undefined
   /** The quota in its settings, in bytes. etcd reports it in a status only since 3.6. */
   readonly quota?: number | undefined
@@ -80,7 +82,7 @@ export interface RuleContext {
   readonly knowsListeners?: boolean
   /** The run may just have changed the release, which the cluster version follows within seconds. */
   readonly changesRelease?: boolean
-  /** Also report slowness and failures that have ended. A scheduled check would repeat those for months. */
+  /** Also report permanent advice and ended slowness, which a scheduled check would repeat for months. */
   readonly reportsPast?: boolean
   /** The cluster's name in etcd-clusters.yml, for the commands in advice. */
   readonly clusterName?: string | undefined

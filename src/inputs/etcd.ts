@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import { localAddress } from '../cluster/addresses.js'
 import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
-import { type Asked, operationNeeds } from '../cluster/operations.js'
+import { type Asked, isHealthCheck, operationNeeds } from '../cluster/operations.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { flagAsArgument } from '../etcd/drop-in/text.js'
 import { clauseWithFix, weaknessOf } from '../etcd/flags/catalogue.js'
@@ -278,13 +278,16 @@ export const readRelease = (form: Form, asked: Asked | undefined): DesiredReleas
     const advice = releaseWarning(version)
     if (advice !== undefined) form.warn(advice)
   }
-  if (downloadBaseUrl?.startsWith('http:') && !archive && archiveSha256?.length === 0) {
+  // A check downloads at most etcdctl, for `endpoints`, and that download itself warns if it has no digest.
+  const isCheck = asked !== undefined && isHealthCheck(asked.operation)
+  const isPlain = mirror?.startsWith('http:') && !archive
+  if (isPlain && !isCheck && archiveSha256?.length === 0) {
     form.warn(
       `download-base-url is ${downloadBaseUrl}, without TLS: only a pinned digest or archive-sha256 protects the ` +
         'download from others on the network; a SHA256SUMS from the same mirror does not',
     )
   }
-  if (mirror?.startsWith('http:') && !archive && mirror !== downloadBaseUrl)
+  if (isPlain && (!isCheck || form.isSet('endpoints')) && mirror !== downloadBaseUrl)
     form.warn('download-base-url sends its login without TLS, so others on the network can read it')
   return ifComplete<DesiredRelease>({ version, downloadBaseUrl, archive, archiveSha256 })
 }

@@ -5,7 +5,7 @@ import { X509Certificate } from 'node:crypto'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { adopt } from '../support/adopted.js'
-import { kindsOf } from '../support/findings.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 
 const HOSTS = [1, 2]
@@ -22,7 +22,7 @@ const listening = (host = 1): Promise<string> => lab.on(host, 'ss -Htln')
 const saying = ({ warnings }: { warnings: readonly string[] }, text: string): number =>
   warnings.filter((warning) => warning.includes(text)).length
 
-test('health warns about a plain HTTP listener in a flag that also uses a variable, and a deploy closes it', async () => {
+test('health notes a plain HTTP listener in a flag that also uses a variable, and a deploy closes it', async () => {
   const cluster = await adopt(lab, 'by-hand', [1])
   const { address } = lab.hosts[0]!
   await lab.on(
@@ -34,9 +34,9 @@ test('health warns about a plain HTTP listener in a flag that also uses a variab
   const health = await cluster.succeed('health')
   const closed = await cluster.succeed('deploy', CLOSE)
   expect(await listening()).not.toContain('127.0.0.1:2379')
-  expect([saying(health, PLAIN), saying(health, 'without a sandbox'), saying(closed, PLAIN)]).toEqual([
-    1, 1, 0,
-  ])
+  const notes = reportOf(health).verdict?.notes
+  for (const text of [PLAIN, 'without a sandbox']) expect(notes).toContainEqual(expect.stringContaining(text))
+  expect([saying(health, PLAIN), saying(closed, PLAIN)]).toEqual([0, 0])
   expect(closed.log).not.toContain('could not check')
   expect((await cluster.succeed('plan', CLOSE)).outputs['plan-kind']).toBe('none')
 }, 300_000)

@@ -26,13 +26,14 @@ onEachRelease((test) => {
     expect(await findings()).toEqual(none)
   })
 
-  test('health with fail-on: warning still passes if the only warning is about the etcd release', async ({
+  test('health with fail-on: warning passes without an annotation, and only notes an old etcd release', async ({
     check,
     version,
   }) => {
     for (const { result } of await Promise.all(HEALTH_MODES.map((mode) => check(mode, STRICT)))) {
       passed(result)
-      expect(result.warnings).toEqual(version === VERSION ? [expect.stringContaining(VERSION)] : [])
+      expect(result.warnings).toEqual([])
+      expect(result.log.includes(`note: etcd ${version} lacks fixes`)).toBe(version === VERSION)
     }
   })
 

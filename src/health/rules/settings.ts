@@ -5,19 +5,31 @@ import type { HealthFinding } from '../finding.js'
 import { clusterRule, type HealthRule, memberRule, NOT_AT_METRICS_PORT } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 
+/** Returns one warning for each sentence, about all members that have it. */
+const sharedWarnings = (members: readonly { readonly name: string; readonly signal: readonly string[] }[]) =>
+  groupBy(
+    members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))),
+    ({ risk }) => risk,
+  ).map((group): Omit<HealthFinding, 'kind'> => {
+    const names = group.map(({ name }) => name)
+    return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' }
+  })
+
 export const SAFE_SETTINGS: HealthRule = memberRule({
   kind: 'settings',
-  title: 'No setting is insecure or risky',
+  title: 'No setting is known to be broken or to endanger the data',
   subject: 'insecure or risky settings of the members',
   signal: ({ settingRisks }) => settingRisks,
-  evaluate: (members) =>
-    groupBy(
-      members.flatMap(({ name, signal }) => signal.map((risk) => ({ name, risk }))),
-      ({ risk }) => risk,
-    ).map((group) => {
-      const names = group.map(({ name }) => name)
-      return { severity: 'warning', members: names, cause: `${names.join(', ')}: ${group[0].risk}`, next: '' }
-    }),
+  evaluate: sharedWarnings,
+})
+
+/** `SAFE_SETTINGS` reports the gap of a member whose settings are unknown. */
+export const SETTING_ADVICE: HealthRule = memberRule({
+  kind: 'settings',
+  title: 'No setting weakens a member',
+  subject: 'weak settings',
+  signal: ({ settingAdvice }) => (settingAdvice?.length ? knownSignal(settingAdvice) : undefined),
+  evaluate: (members) => sharedWarnings(members).map((finding) => ({ ...finding, isAdvice: true })),
 })
 
 const isLoopbackUrl = (url: string): boolean => isLoopbackAddress(bareHost(urlHostname(url)))
@@ -68,6 +80,7 @@ export const ADVERTISES_TLS = clusterRule({
         members: [members.find(({ health }) => health.memberId === id)?.name ?? name],
         cause: `${name} serves clients without TLS at ${urls.join(', ')}: anyone who can reach that address can read and write all data, unless authentication is on`,
         next: 'move the cluster to TLS (docs/enable-tls.md)',
+        isAdvice: !urls.every(servesTls),
         ...(urls.every(servesTls) && {
           cause: `${name} advertises ${urls.join(', ')}, although that port serves TLS, so clients that use the member list fail or connect without TLS`,
           next: 'change --advertise-client-urls to https',

@@ -21,33 +21,40 @@ type HostSettings = Pick<HostObserved, 'member' | 'environment' | 'adopted'> & {
   readonly process?: Pick<ProcessFact, 'argv'> | undefined
 }
 
+/** A warning about the setting `name`, which does not name the member. */
+interface Risk {
+  readonly name: string
+  readonly text: string
+}
+
 /**
  * Warns of flags and variables that expose a member or endanger its data, and of `etcd-args` that a new
  * cluster would refuse. The member has these settings already, so they never block a plan. `keepsUnit` is
  * true if no deploy rewrites the member's unit.
  */
-export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] => [
-  ...flagRisks(desired, host).map(({ flag, danger, isAsked }) =>
-    ofMember(
-      host.member,
+export const riskySettings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly Risk[] => [
+  ...flagRisks(desired, host).map(({ name, flag, danger, isAsked }) => ({
+    name,
+    text:
       `its etcd runs with ${flag}, which ${danger}; ` +
-        (isAsked
-          ? 'it stays until you remove it from etcd-args, which restarts the members'
-          : keepsUnit
-            ? 'remove it where it is set, then run the restart operation'
-            : 'the next deploy that restarts the member removes the flag'),
-    ),
-  ),
-  ...variableRisks(desired, host).map(({ variable, danger }) =>
-    ofMember(host.member, `${variable} ${danger}; unset it there, then run the restart operation`),
-  ),
+      (isAsked
+        ? 'it stays until you remove it from etcd-args, which restarts the members'
+        : keepsUnit
+          ? 'remove it where it is set, then run the restart operation'
+          : 'the next deploy that restarts the member removes the flag'),
+  })),
+  ...variableRisks(desired, host),
 ]
+
+export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] =>
+  riskySettings(desired, host, keepsUnit).map(({ text }) => ofMember(host.member, text))
 
 /** Checks whether a flag gives a member its only certificate, so that it could not start without it. */
 const isNeededForTls = (host: HostSettings, name: string): boolean =>
   (name === 'auto-tls' || name === 'peer-auto-tls') && usesAutoTls(runningSettings(host)?.known ?? [], name)
 
 interface FlagRisk {
+  readonly name: string
   readonly flag: string
   readonly danger: string
   readonly isAsked: boolean
@@ -59,25 +66,21 @@ const flagRisks = ({ etcd }: Pick<Desired, 'etcd'>, host: HostSettings): readonl
     const dashed = `--${name}`
     const isAsked = etcd.args.some((flag) => flag.name === name)
     const danger = describeRisk({ name, value }, isAsked)
-    return danger === undefined ? [] : [{ flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
+    return danger === undefined
+      ? []
+      : [{ name, flag: `${dashed}=${redactValue(dashed, value)}`, danger, isAsked }]
   })
 
-const variableRisks = (
-  desired: Desired,
-  host: HostSettings,
-): readonly { variable: string; danger: string }[] => {
+const variableRisks = (desired: Desired, host: HostSettings): readonly Risk[] => {
   const next = nextStartOf(desired, host)?.variables ?? []
   const now = (host.environment && processVariables(host.environment)) ?? []
   const all = new Map([...now, ...next].map((variable) => [variable.name, variable]))
   return [...all.values()].flatMap((variable) => {
     const name = flagForVariable(variable.name)
-    const danger =
-      name === undefined || isNeededForTls(host, name)
-        ? undefined
-        : describeRisk({ name, value: variable.value ?? '' })
-    return danger === undefined
-      ? []
-      : [{ variable: `${formatVariable(variable)} (${variable.source})`, danger }]
+    if (name === undefined || isNeededForTls(host, name)) return []
+    const danger = describeRisk({ name, value: variable.value ?? '' })
+    const text = `${formatVariable(variable)} (${variable.source}) ${danger}; unset it there, then run the restart operation`
+    return danger === undefined ? [] : [{ name, text }]
   })
 }
 

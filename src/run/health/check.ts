@@ -21,6 +21,7 @@ import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
 import { unhealthyFailure } from './failure.js'
 import { giveHeadStart, membersToTime, type ReadTimer, type TimedReads } from './read-latency.js'
+import { repairLoginNotes } from './repair-login.js'
 
 /** The result of the wait for a healthy cluster. */
 export interface Waited {
@@ -205,24 +206,31 @@ export const gateOnHealth = (run: Run, collector: Collector): Promise<void> =>
     collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint',
     async () => {
       const began = performance.now()
-      const { verdict, isStopped } = await assessHealth(run, collector)
+      const { verdict: assessed, isStopped } = await assessHealth(run, collector)
+      const notes = [
+        ...(assessed.notes ?? []),
+        ...releaseNotes(assessed, run.inputs.desired.operation),
+        ...repairLoginNotes(assessed, collector.from),
+      ]
+      const verdict = { ...assessed, ...(notes.length > 0 && { notes }) }
       run.progress.verdict = verdict
       for (const line of verdictLines(verdict, collector.from)) run.ci.info(line)
-      for (const warning of verdictWarnings(verdict, run.inputs.desired.operation)) run.ci.warning(warning)
+      for (const warning of verdictWarnings(verdict)) run.ci.warning(warning)
       if (verdict.healthy) return
       const failure = unhealthyFailure(run, verdict, performance.now() - began)
       throw failure.withFacts(isStopped ? { what: 'the cluster is not healthy, because it is stopped' } : {})
     },
   )
 
-export const verdictWarnings = (verdict: HealthVerdict, operation: Operation): readonly string[] => {
-  const versions = new Set(verdict.endpoints.map(({ version }) => version).filter(Boolean))
-  return [
-    ...alarmWarnings(verdict, healthAdvice(verdict, { askedFrom: 'hosts' })),
-    ...verdict.findings.filter(({ severity }) => severity === 'warning').map(findingMessage),
-    // A deploy gives this advisory for the requested release instead.
-    ...(OPERATIONS[operation].configuresMembers
-      ? []
-      : [...versions].flatMap((version) => releaseWarning(version) ?? [])),
-  ]
+export const verdictWarnings = (verdict: HealthVerdict): readonly string[] => [
+  ...alarmWarnings(verdict, healthAdvice(verdict, { askedFrom: 'hosts' })),
+  ...verdict.findings.filter(({ severity }) => severity === 'warning').map(findingMessage),
+]
+
+/** A deploy gives this advisory for the requested release instead, as a warning. */
+export const releaseNotes = ({ endpoints }: HealthVerdict, operation: Operation): readonly string[] => {
+  const versions = new Set(endpoints.map(({ version }) => version).filter(Boolean))
+  return OPERATIONS[operation].configuresMembers
+    ? []
+    : [...versions].flatMap((version) => releaseWarning(version) ?? [])
 }

@@ -1,7 +1,6 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
-import { partsOf } from '../../cluster/member-sentence.js'
 import type { Discovery, MemberPems } from '../../cluster/places.js'
 import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
@@ -21,7 +20,7 @@ import type { Site } from '../../host/site.js'
 import { turnMarkerPath } from '../../host/turn-marker.js'
 import { type InspectedHost, inspectMemberHost } from '../../observe/health/host-signals.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
-import { riskWarnings } from '../../plan/warnings/risks.js'
+import { riskySettings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
 import { locksOf } from '../locate/sites.js'
 import type { Run } from '../run.js'
@@ -39,19 +38,27 @@ export interface Running {
   readonly otherRun: LockHolder | undefined
 }
 
+/** The risky flags that lose data at the next restart or power loss. The others only expose a member. */
+const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync']
+
 const runningWarnings = (
   desired: Desired,
   host: InspectedHost,
   discovery: Discovery | undefined,
-): readonly string[] => {
+): Readonly<Record<'warnings' | 'advice', readonly string[]>> => {
   const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer]
   const isOurs = isOurUnit(host.heading)
   const settings = knownSettings(host, config)
   const { faults } = judgeInForce({ settings, sockets: host.sockets, quotaBytes: undefined })
   const service = host.signals.service.ok ? host.signals.service.value : undefined
-  const weaknesses = [
+  const risks = riskySettings(desired, { ...host, config }, !isOurs)
+  const advice = [
+    ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
     ...settingWarnings(settings ?? [], isInContainer),
     ...(host.isUnconfined ? [sandboxWarning(isOurs, settings)] : []),
+  ]
+  const warnings = [
+    ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? text : [])),
     ...(host.startedAt && hasUnloadedCa(discovery?.pems ?? host.pems, host.startedAt) ? [CA_NOT_LOADED] : []),
     // A member opens some of its ports only at the end of its start.
     ...(service?.activeState === 'activating' ? [] : faults.map(({ problem }) => problem)),
@@ -64,8 +71,7 @@ const runningWarnings = (
     // While a run holds the lock, the turn may be in progress.
     ...(!host.lockHolder && host.turns.some(waitsForHook) ? [MAY_BE_DRAINED] : []),
   ]
-  const risks = riskWarnings(desired, { ...host, config }, !isOurs)
-  return [...risks.map((text) => partsOf(text).text), ...weaknesses]
+  return { warnings, advice }
 }
 
 const MAY_BE_DRAINED =
@@ -96,7 +102,7 @@ export const inspectRunningMembers = async (
         (host) => ({
           ...host,
           pems: site.discovery?.pems ?? host.pems,
-          warnings: runningWarnings(desired, host, site.discovery),
+          ...runningWarnings(desired, host, site.discovery),
           settings: knownSettings(host, site.discovery?.config),
         }),
         (error: unknown) => void reasons.set(site.member, errorClause(error)),
@@ -116,6 +122,7 @@ export const inspectRunningMembers = async (
           host.settings || host.warnings.length > 0
             ? knownSignal(host.warnings)
             : expectedGap('the settings of etcd could not be read'),
+        settingAdvice: host.advice,
         host: { ok: true, value: host.signals },
         quota: quotaInSettings(host.settings),
         timeouts: host.settings && timeoutsInSettings(host.settings),
