@@ -158,6 +158,7 @@ const unlessDenied = (request) => request.catch((error) => {
 		return undefined;
 	throw error;
 });
+const ENABLE_ISSUES = "enable issues in the repository's settings";
 const explainApiError = (error, permissions) => {
 	const why = (error instanceof ApiFailure && error.facts.why) || (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .errorSentence */ .O8)(error).replace(/\.$/, '');
 	if (!(error instanceof ApiFailure))
@@ -165,9 +166,11 @@ const explainApiError = (error, permissions) => {
 	if (error.status === 401)
 		return { why, next: 'check that github-token is valid for this server' };
 	if (error.status === 410)
-		return { why, next: "enable issues in the repository's settings" };
+		return { why, next: ENABLE_ISSUES };
+	// Gitea answers 404 if issues are disabled.
+	const otherwise = error.status === 404 && permissions.includes('issues') ? `, or ${ENABLE_ISSUES}` : '';
 	if (error.isDenied)
-		return { why, next: `add ${permissions} to the job's permissions` };
+		return { why, next: `add ${permissions} to the job's permissions${otherwise}` };
 	if (error.status < 400)
 		return {
 			why,
@@ -183,77 +186,71 @@ const explainApiError = (error, permissions) => {
 
 /***/ }),
 
-/***/ 35776:
+/***/ 34911:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
+  checkBeforeMerge: function() { return /* binding */ checkBeforeMerge; },
   findApproval: function() { return /* binding */ findApproval; }
 });
 
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/forge/api.ts
 var forge_api = __webpack_require__(64483);
-// EXTERNAL MODULE: ./src/forge/plan-comment.ts
-var plan_comment = __webpack_require__(94036);
-// EXTERNAL MODULE: ./src/text.ts
-var src_text = __webpack_require__(48992);
-;// CONCATENATED MODULE: ./src/forge/pushes.ts
+// EXTERNAL MODULE: ./src/forge/repository.ts
+var forge_repository = __webpack_require__(32983);
+;// CONCATENATED MODULE: ./src/forge/branch.ts
 
 
-const lastPusher = (repository, pull) => (0,forge_api/* unlessDenied */.qi)((repository.api.isGitea ? pusherInTimeline : pusherInActivity)(repository, pull));
-const pusherInActivity = async ({ api, path }, { head }) => {
-	const query = new URLSearchParams({ ref: `refs/heads/${head.ref}`, per_page: '100' }).toString();
-	const newestFirst = await api.request('GET', `${path}/activity?${query}`);
-	// Restoring a deleted branch is a later activity with the same commit.
-	return newestFirst.findLast(({ after }) => after === head.sha)?.actor?.login;
+const readBranch = async ({ api, path }, name) => {
+	const branch = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/branches/${(0,forge_repository/* encodePath */.O0)(name)}`));
+	return branch && { ...branch, tip: branch.commit?.sha ?? branch.commit?.id };
 };
-const pusherInTimeline = async ({ api, path }, { number, head }) => {
-	const events = await api.list(`${path}/issues/${number}/timeline`);
-	const push = events.find(({ type, body }) => {
-		const commits = type === 'pull_push' && (0,src_text/* jsonFields */.yX)(body)['commit_ids'];
-		return Array.isArray(commits) && commits.includes(head.sha);
-	});
-	return push?.user?.login;
-};
-const protectionWarning = async (repository, { base, number }, isPusherKnown) => {
-	const { api, path } = repository;
-	const name = base.ref.split('/').map(encodeURIComponent).join('/');
-	const branch = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/branches/${name}`));
+const protectionWarning = async ({ api, path }, { base, number }, { branch, isPusherKnown }) => {
 	const rule = api.isGitea ? 'Dismiss stale approvals' : 'Require approval of the most recent reviewable push';
 	const advice = `In the protection of ${base.ref}, require an approval and enable "${rule}".`;
 	if (branch === undefined)
 		return `The protection of ${base.ref} could not be read. ${advice}`;
-	if (!branch.protected || branch.required_approvals === 0)
+	const rulesUrl = `${path}/rules/branches/${(0,forge_repository/* encodePath */.O0)(base.ref)}?per_page=100`;
+	const rules = api.isGitea ? [] : ((await (0,forge_api/* unlessDenied */.qi)(api.request('GET', rulesUrl))) ?? []);
+	const excludesPusher = rules.some(({ parameters }) => parameters?.require_last_push_approval);
+	const requiresReview = api.isGitea
+		? branch.required_approvals !== 0
+		: branch.protection?.enabled ||
+			rules.some(({ parameters }) => parameters?.required_approving_review_count);
+	if (!branch.protected || !(requiresReview || excludesPusher))
 		return `The branch ${base.ref} requires no review, so anyone who can push to it can remove expect-plan from the workflow. ${advice}`;
-	if (isPusherKnown || (!api.isGitea && (await requiresLastPushApproval(repository, name))))
+	if (isPusherKnown || excludesPusher)
 		return undefined;
 	return `The server does not report who last pushed to pull request #${number}, so the reviewer may have approved their own change. ${advice}`;
 };
-const requiresLastPushApproval = async ({ api, path }, branch) => {
-	const rules = await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/rules/branches/${branch}?per_page=100`));
-	return rules?.some(({ parameters }) => parameters?.require_last_push_approval) === true;
-};
 
-// EXTERNAL MODULE: ./src/forge/repository.ts
-var forge_repository = __webpack_require__(32983);
+// EXTERNAL MODULE: ./src/forge/plan-comment.ts
+var plan_comment = __webpack_require__(94036);
+// EXTERNAL MODULE: ./src/forge/reviews.ts + 1 modules
+var reviews = __webpack_require__(86011);
 ;// CONCATENATED MODULE: ./src/forge/approval.ts
 
 
 
 
 
+
+
+const INDEX_WAITS_MS = [2000, 4000, 8000, 16_000, 30_000];
 class NotApproved extends failure/* Failure */.HR {
-	constructor(why, each) {
-		super({ what: 'expect-plan found no approved plan', why, each });
+	constructor(why, facts = {}) {
+		super({ what: 'expect-plan found no approved plan', why, ...facts });
 	}
 }
-const findApproval = async (subject, access) => {
-	const { ci, signal } = access;
+const resultOrRefusal = async (check, { ci, signal }) => {
 	try {
-		return await (0,forge_api/* withRetries */.LH)(() => verify(subject, access), { log: (line) => ci.info(line), signal });
+		return await (0,forge_api/* withRetries */.LH)(check, { log: (line) => ci.info(line), signal });
 	}
 	catch (error) {
 		signal?.throwIfAborted();
@@ -263,82 +260,101 @@ const findApproval = async (subject, access) => {
 		return { unverified: { what: 'expect-plan could not verify the approval', ...explained } };
 	}
 };
-const verify = async (subject, access) => {
+const findApproval = (request, access) => resultOrRefusal(() => verify(request, access), access);
+const checkBeforeMerge = ({ subject, digest }, access) => resultOrRefusal(async () => {
+	const { number } = (await (0,forge_repository/* pullRequestOfEvent */.My)(access.env)) ?? {};
+	if (number === undefined)
+		return undefined;
 	const repository = await (0,forge_repository/* openRepository */.h_)(access);
-	const pull = await findMergedPull(repository, access.env);
-	const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, [subject]);
-	if (comment === undefined)
-		throw new NotApproved(`pull request #${pull.number} has no comment by ${repository.login} with the ${subject}`);
-	const digest = digestOfLastCommit(comment, pull);
-	const pusher = await lastPusher(repository, pull);
-	const reviewer = await findApprover(repository, { pull, comment, pusher });
-	const warning = await protectionWarning(repository, pull, pusher !== undefined);
-	return { digest, reviewer, pull: pull.number, warning };
+	const what = 'the deploy would be refused after the merge';
+	const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, number, [subject]);
+	if (comment === undefined || (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.digest !== digest)
+		throw new NotApproved(`pull request #${number} has no comment with this plan`, {
+			what,
+			next: 'set notify: comment, or fix the cause in its warning, and re-run this job',
+		});
+	const pull = await repository.api.request('GET', `${repository.path}/pulls/${number}`);
+	const result = await (0,reviews/* findApprover */.x)(repository, pull, comment);
+	if ('reviewer' in result || !result.allowsMerge)
+		return undefined;
+	throw new NotApproved(`no review of pull request #${number} approves this plan`, {
+		what,
+		each: result.objections,
+		next: 'have a second person approve the plan in the comment, and then re-run this job',
+	});
+}, access);
+const verify = async (request, access) => {
+	const repository = await (0,forge_repository/* openRepository */.h_)(access);
+	const { commit, pull, comment } = await findPlannedMerge(repository, request, access);
+	const digest = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.digest;
+	if (!digest)
+		throw new NotApproved(`the last plan of pull request #${pull.number} failed`);
+	const result = await (0,reviews/* findApprover */.x)(repository, pull, comment);
+	if ('objections' in result)
+		throw result.objections.length === 0
+			? new NotApproved(`nobody approved pull request #${pull.number}`)
+			: new NotApproved(`no review of pull request #${pull.number} counts as an approval`, {
+				each: result.objections,
+			});
+	const branch = await readBranch(repository, pull.base.ref);
+	await refuseIfOutdated(repository, { files: request.files, commit, tip: branch?.tip }, access.env);
+	const warning = await protectionWarning(repository, pull, { branch, isPusherKnown: result.isPusherKnown });
+	return { digest, reviewer: result.reviewer, pull: pull.number, warning };
 };
 const approval_short = (commit) => commit.slice(0, 7);
-const findMergedPull = async ({ api, path }, env) => {
-	const [commit, ref] = [(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF')];
-	// Gitea also answers 404 if the commit has no pull request.
-	const pulls = api.isGitea
-		? [await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/commits/${commit}/pull`))]
-		: await api.list(`${path}/commits/${commit}/pulls`);
-	// Other branches may have weaker protection.
-	const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref);
-	if (pull !== undefined)
-		return pull;
-	const branch = ref.replace(/^refs\/heads\//, '');
-	throw new NotApproved(`commit ${approval_short(commit)} is not from a pull request that was merged into ${branch}`);
-};
-const digestOfLastCommit = (comment, { number, head }) => {
-	const planned = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '');
-	if (planned?.commit !== head.sha)
-		throw new NotApproved(`the plan comment of pull request #${number} is not for its last commit, ${approval_short(head.sha)}`);
-	if (planned.digest === '')
-		throw new NotApproved(`the last plan of pull request #${number} failed`);
-	return planned.digest;
-};
-const DECISIONS = ['APPROVED', 'DISMISSED', 'CHANGES_REQUESTED', 'REQUEST_CHANGES'];
-const findApprover = async (repository, reviewed) => {
-	const { number } = reviewed.pull;
-	const reviews = await repository.api.list(`${repository.path}/pulls/${number}/reviews`);
-	const latest = new Map(reviews.flatMap((review) => review.user && DECISIONS.includes(review.state) ? [[review.user.login, review]] : []));
-	const objections = [];
-	for (const [login, review] of latest) {
-		const objection = objectionTo(review, reviewed, repository.login) ??
-			((await canWrite(repository, login, review)) ? undefined : 'has no write access');
-		if (objection === undefined)
-			return login;
-		objections.push(`${login} ${objection}`);
+const findPlannedMerge = async (repository, { subject, indexWaitsMs = INDEX_WAITS_MS }, access) => {
+	const { env } = access;
+	const isPush = env['GITHUB_EVENT_NAME'] === 'push';
+	const event = isPush && !repository.api.isGitea ? await (0,forge_repository/* readEvent */.j_)(env) : undefined;
+	const pushed = (event?.['commits'] ?? []).map(({ id }) => id);
+	let reason;
+	for (const commit of new Set([(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), ...pushed.toReversed()])) {
+		const pull = await findMergedPull(repository, commit, event ? indexWaitsMs : [], access);
+		if (pull === undefined) {
+			const branch = (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF').replace(/^refs\/heads\//, '');
+			throw new NotApproved(reason ?? `commit ${approval_short(commit)} is not from a pull request that was merged into ${branch}`, event && { next: 're-run this job if GitHub was slow to record a merge' });
+		}
+		const comment = await (0,plan_comment/* findPlanComment */.iv)(repository, pull.number, [subject]);
+		if (comment !== undefined)
+			return { commit, pull, comment };
+		reason ??= `pull request #${pull.number} has no comment by ${repository.login} with the ${subject}`;
 	}
-	throw objections.length === 0
-		? new NotApproved(`nobody approved pull request #${number}`)
-		: new NotApproved(`no review of pull request #${number} counts as an approval`, objections);
+	throw new NotApproved(reason);
 };
-const objectionTo = (review, { pull, comment, pusher }, own) => {
-	const { user, state } = review;
-	if (state === 'DISMISSED' || review.dismissed)
-		return 'submitted a review that was dismissed';
-	if (state !== 'APPROVED')
-		return 'requested changes';
-	if (user?.login === pull.user?.login)
-		return 'is the author of the pull request';
-	if (user?.login === pusher)
-		return 'pushed the last commit';
-	if (user?.login === own)
-		return 'is the account that posts the plan';
-	if (user?.type === 'Bot')
-		return 'is a bot';
-	if (review.commit_id !== pull.head.sha)
-		return 'approved an earlier commit';
-	// A re-run or an edit changes the comment. Times have whole seconds, so an equal time proves no order.
-	const isLater = Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
-	return isLater ? undefined : 'approved before the plan comment was last changed';
+const findMergedPull = async ({ api, path }, commit, waitsMs, { env, ci, signal }) => {
+	const ref = (0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_REF');
+	for (let attempt = 0;; attempt++) {
+		// Gitea also answers 404 if the commit has no pull request.
+		const pulls = api.isGitea
+			? [await (0,forge_api/* unlessDenied */.qi)(api.request('GET', `${path}/commits/${commit}/pull`))]
+			: await api.list(`${path}/commits/${commit}/pulls`);
+		// Other branches may have weaker protection.
+		const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref);
+		if (pull !== undefined || attempt === waitsMs.length)
+			return pull;
+		if (attempt === 0)
+			ci.info(`Waiting for GitHub to list the pull request of commit ${approval_short(commit)}.`);
+		await (0,abort/* pause */.v7)(waitsMs[attempt], signal);
+	}
 };
-const canWrite = async ({ api, path }, login, review) => {
-	if (api.isGitea)
-		return review.official === true;
-	const { permission } = await api.request('GET', `${path}/collaborators/${encodeURIComponent(login)}/permission`);
-	return permission === 'admin' || permission === 'write';
+const refuseIfOutdated = async ({ api, path }, { files, commit, tip }, env) => {
+	const blobAt = async (ref, file) => {
+		const url = `${path}/contents/${(0,forge_repository/* encodePath */.O0)(file)}?ref=${ref}`;
+		return (await (0,forge_api/* unlessDenied */.qi)(api.request('GET', url)))?.sha;
+	};
+	const blobsAt = (ref) => Promise.all(files.map((file) => blobAt(ref, file)));
+	const later = new Set([(0,forge_repository/* requireVariable */.q_)(env, 'GITHUB_SHA'), tip].filter((each) => each !== commit));
+	if (later.size === 0)
+		return;
+	const approved = await blobsAt(commit);
+	for (const ref of later) {
+		const blobs = ref === undefined ? approved : await blobsAt(ref);
+		const changed = files.filter((_, index) => blobs[index] !== approved[index]);
+		if (ref !== undefined && changed.length > 0)
+			throw new NotApproved(`the approval is for commit ${approval_short(commit)}, and a later commit has changed ${changed.join(', ')}`, { next: `do nothing if the deploy of commit ${approval_short(ref)} succeeds` });
+	}
+	if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approved[0] === undefined))
+		throw new NotApproved(`this is a re-run of commit ${approval_short(commit)}, and the server does not show whether a later commit has changed the cluster's settings`);
 };
 
 
@@ -350,15 +366,12 @@ const canWrite = async ({ api, path }, login, review) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   notify: function() { return /* binding */ notify; }
 /* harmony export */ });
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
-/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _ci_run_url_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(5629);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
-/* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64483);
-/* harmony import */ var _plan_comment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(94036);
-/* harmony import */ var _repository_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(32983);
+/* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64483);
+/* harmony import */ var _plan_comment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94036);
+/* harmony import */ var _repository_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(32983);
+/* harmony import */ var _reviews_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86011);
 // The post step bundles this file.
-
 
 
 
@@ -372,42 +385,40 @@ const notify = async (notification, access) => {
 	const { ci, signal } = access;
 	const send = () => notification.kind === 'comment' ? updateComment(notification, access) : updateIssue(notification, access);
 	try {
-		await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .withRetries */ .LH)(send, { log: (line) => ci.info(line), signal });
+		await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .withRetries */ .LH)(send, { log: (line) => ci.info(line), signal });
 	}
 	catch (error) {
 		if (signal?.aborted)
 			return false;
 		const { what, permissions } = KINDS[notification.kind];
-		const { why, next } = (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .explainApiError */ .cU)(error, permissions);
+		const { why, next } = (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .explainApiError */ .cU)(error, permissions);
 		ci.warning(`${what}.\n  Cause: ${why}.\n  State: the operation's result is not affected.\n  Next:  ${next}.`);
 	}
 	return true;
 };
 const runUrl = async ({ api }, env) => {
 	const server = api.isGitea
-		? await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('GET', 'version'))
+		? await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('GET', 'version'))
 		: undefined;
 	return (0,_ci_run_url_js__WEBPACK_IMPORTED_MODULE_4__/* .githubRunUrl */ .G)(env, server?.version);
-};
-const pullRequestOfEvent = async (env) => {
-	const event = (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .jsonFields */ .yX)(await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readFile)((0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .requireVariable */ .q_)(env, 'GITHUB_EVENT_PATH'), 'utf8'));
-	const { number, head } = (event['pull_request'] ?? {});
-	return number && head?.sha ? { number, commit: head.sha } : undefined;
 };
 const updateComment = async (notification, access) => {
 	const { cluster, subjects, digest, markdown } = notification;
 	const { ci, env } = access;
-	const pull = await pullRequestOfEvent(env);
+	const pull = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .pullRequestOfEvent */ .My)(env);
 	if (pull === undefined)
 		return ci.warning('No plan comment was posted, because no pull request started this run.');
-	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .openRepository */ .h_)(access);
+	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .openRepository */ .h_)(access);
 	const { api, path } = repository;
+	const existing = await (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_1__/* .findPlanComment */ .iv)(repository, pull.number, subjects);
+	const isSamePlan = existing && digest !== '' && (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_1__/* .parsePlanMarker */ .Bk)(existing.body ?? '')?.digest === digest;
+	if (isSamePlan && (await (0,_reviews_js__WEBPACK_IMPORTED_MODULE_3__/* .isCommentApproved */ .Q)(repository, pull, existing)))
+		return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`);
 	const body = [
-		(0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_2__/* .planMarker */ .YH)(subjects[0], { commit: pull.commit, digest }),
+		(0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_1__/* .planMarker */ .YH)(subjects[0], { commit: pull.commit, digest }),
 		`Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
 		markdown,
 	].join('\n\n');
-	const existing = await (0,_plan_comment_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlanComment */ .iv)(repository, pull.number, subjects);
 	const comment = existing
 		? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
 		: await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
@@ -418,11 +429,11 @@ const findOpenIssues = async (repository, subjects) => {
 	// Gitea cannot filter by the account of its workflows.
 	const filter = api.isGitea ? { type: 'issues' } : { creator: login };
 	const open = await api.list(`${path}/issues`, { state: 'open', ...filter });
-	return (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .ownPosts */ .Iq)(repository, open, subjects).filter((issue) => !issue.pull_request);
+	return (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .ownPosts */ .Iq)(repository, open, subjects).filter((issue) => !issue.pull_request);
 };
 const updateIssue = async ({ subjects, problem }, access) => {
 	const { ci, env } = access;
-	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .openRepository */ .h_)(access);
+	const repository = await (0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .openRepository */ .h_)(access);
 	const { api, path } = repository;
 	const commentAndEdit = async ({ number }, body, edit) => {
 		await api.request('POST', `${path}/issues/${number}/comments`, { body });
@@ -437,7 +448,7 @@ const updateIssue = async ({ subjects, problem }, access) => {
 		}
 		return;
 	}
-	const marker = `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_3__/* .markerOf */ .we)(subjects[0])} ${problem.fingerprint} -->`;
+	const marker = `${(0,_repository_js__WEBPACK_IMPORTED_MODULE_2__/* .markerOf */ .we)(subjects[0])} ${problem.fingerprint} -->`;
 	const oldest = issues.at(-1);
 	if (oldest?.body?.startsWith(marker))
 		return ci.info(`The issue already reports this: ${oldest.html_url}`);
@@ -485,11 +496,19 @@ const findPlanComment = async (repository, pull, subjects) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Iq: function() { return /* binding */ ownPosts; },
+/* harmony export */   My: function() { return /* binding */ pullRequestOfEvent; },
+/* harmony export */   O0: function() { return /* binding */ encodePath; },
 /* harmony export */   h_: function() { return /* binding */ openRepository; },
+/* harmony export */   j_: function() { return /* binding */ readEvent; },
 /* harmony export */   q_: function() { return /* binding */ requireVariable; },
 /* harmony export */   we: function() { return /* binding */ markerOf; }
 /* harmony export */ });
-/* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(64483);
+/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
+/* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_fs_promises__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+/* harmony import */ var _api_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(64483);
+
+
 
 const requireVariable = (env, name) => {
 	const value = env[name];
@@ -497,24 +516,124 @@ const requireVariable = (env, name) => {
 		throw new Error(`the runner did not set ${name}`);
 	return value;
 };
+const readEvent = async (env) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .jsonFields */ .yX)(await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
+const pullRequestOfEvent = async (env) => {
+	const event = await readEvent(env);
+	const { number, head } = (event['pull_request'] ?? {});
+	return number && head?.sha ? { number, commit: head.sha } : undefined;
+};
+const encodePath = (name) => name.split('/').map(encodeURIComponent).join('/');
 const openRepository = async ({ env, token, signal }) => {
 	const url = requireVariable(env, 'GITHUB_API_URL');
 	const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
-	const api = (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .openApi */ .Nd)({ url, token, signal });
+	const api = (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .openApi */ .Nd)({ url, token, signal });
 	return { api, path, login: await ownLogin(api, url, env) };
 };
 const ownLogin = async (api, url, env) => {
-	const user = await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('GET', 'user'));
+	const user = await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('GET', 'user'));
 	if (user !== undefined)
 		return user.login;
 	if (api.isGitea)
 		return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
 	const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
-	const reply = await (0,_api_js__WEBPACK_IMPORTED_MODULE_0__/* .unlessDenied */ .qi)(api.request('POST', graphql, { query: '{ viewer { login } }' }));
+	const reply = await (0,_api_js__WEBPACK_IMPORTED_MODULE_1__/* .unlessDenied */ .qi)(api.request('POST', graphql, { query: '{ viewer { login } }' }));
 	return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
 };
 const markerOf = (subject) => `<!-- etcd ${subject}:`;
 const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) => user?.login === login && subjects.some((each) => body?.startsWith(markerOf(each))));
+
+
+/***/ }),
+
+/***/ 86011:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  x: function() { return /* binding */ findApprover; },
+  Q: function() { return /* binding */ isCommentApproved; }
+});
+
+// EXTERNAL MODULE: ./src/forge/plan-comment.ts
+var plan_comment = __webpack_require__(94036);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
+// EXTERNAL MODULE: ./src/forge/api.ts
+var api = __webpack_require__(64483);
+;// CONCATENATED MODULE: ./src/forge/pushes.ts
+
+
+const pusherOf = (repository, pull, commit) => (0,api/* unlessDenied */.qi)((repository.api.isGitea ? pusherInTimeline : pusherInActivity)(repository, pull, commit));
+const pusherInActivity = async ({ api, path }, { head }, commit) => {
+	const query = new URLSearchParams({ ref: `refs/heads/${head.ref}`, per_page: '100' }).toString();
+	const newestFirst = await api.request('GET', `${path}/activity?${query}`);
+	// Restoring a deleted branch is a later activity with the same commit.
+	return newestFirst.findLast(({ after }) => after === commit)?.actor?.login;
+};
+const pusherInTimeline = async ({ api, path }, { number }, commit) => {
+	const events = await api.list(`${path}/issues/${number}/timeline`);
+	const push = events.find(({ type, body }) => {
+		const commits = type === 'pull_push' && (0,src_text/* jsonFields */.yX)(body)['commit_ids'];
+		return Array.isArray(commits) && commits.includes(commit);
+	});
+	return push?.user?.login;
+};
+
+;// CONCATENATED MODULE: ./src/forge/reviews.ts
+
+
+const DECISIONS = ['APPROVED', 'DISMISSED', 'CHANGES_REQUESTED', 'REQUEST_CHANGES'];
+const latestReviews = async ({ api, path }, pull) => {
+	const reviews = await api.list(`${path}/pulls/${pull}/reviews`);
+	return new Map(reviews.flatMap((review) => review.user && DECISIONS.includes(review.state) ? [[review.user.login, review]] : []));
+};
+const isApproval = ({ state, dismissed }) => state === 'APPROVED' && !dismissed;
+const coversCommit = (review, head) => review.commit_id === head || review.stale === false;
+const followsComment = (review, comment) => Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
+const isCommentApproved = async (repository, { number, commit }, comment) => [...(await latestReviews(repository, number)).values()].some((review) => isApproval(review) && coversCommit(review, commit) && followsComment(review, comment));
+const findApprover = async (repository, pull, comment) => {
+	const planned = (0,plan_comment/* parsePlanMarker */.Bk)(comment.body ?? '')?.commit;
+	const objections = [];
+	let allowsMerge = false;
+	for (const [login, review] of await latestReviews(repository, pull.number)) {
+		// GitHub may have moved the review to a commit of someone who only updated the branch.
+		const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha]);
+		const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)));
+		const isCounted = isApproval(review) && (await canWrite(repository, login, review));
+		const objection = objectionTo(review, { pull, comment, pushers }, repository.login) ??
+			(isCounted ? undefined : 'has no write access');
+		if (objection === undefined)
+			return { reviewer: login, isPusherKnown: !pushers.includes(undefined) };
+		objections.push(`${login} ${objection}`);
+		allowsMerge ||= isCounted;
+	}
+	return { objections, allowsMerge };
+};
+const objectionTo = (review, { pull, comment, pushers }, own) => {
+	const { user, state } = review;
+	if (state === 'DISMISSED' || review.dismissed)
+		return 'submitted a review that was dismissed';
+	if (state !== 'APPROVED')
+		return 'requested changes';
+	if (user?.login === pull.user?.login)
+		return 'is the author of the pull request';
+	if (!coversCommit(review, pull.head.sha))
+		return 'approved an earlier commit';
+	if (pushers.includes(user?.login))
+		return 'pushed the commit that they approved';
+	if (user?.login === own)
+		return 'is the account that posts the plan';
+	if (user?.type === 'Bot')
+		return 'is a bot';
+	return followsComment(review, comment) ? undefined : 'approved before the plan comment was last changed';
+};
+const canWrite = async ({ api, path }, login, review) => {
+	if (api.isGitea)
+		return review.official === true;
+	const { permission } = await api.request('GET', `${path}/collaborators/${encodeURIComponent(login)}/permission`);
+	return permission === 'admin' || permission === 'write';
+};
 
 
 /***/ }),
@@ -536,4 +655,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0b4cc2a709c3796ee84236504bbdc31b3d6d9cf5f531052f512c5de42465d2e1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1bd7d770736ed917cb9e676815397c30c9507a7e9e36f7a773ca5063e1fe6ec1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2002,6 +2002,10 @@ const adviseAfterApprovedRun = (operation, progress, { failure, commandFor }, is
 	};
 };
 
+// EXTERNAL MODULE: ./src/git.ts
+var git = __webpack_require__(71243);
+// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
+var chosen_cluster = __webpack_require__(81476);
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./src/health/latency.ts
@@ -2019,6 +2023,7 @@ var markdown = __webpack_require__(54285);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/run/ending/notification.ts
+
 
 
 
@@ -2071,11 +2076,14 @@ const notificationOf = (inputs, outcome) => {
 	const { about } = target;
 	const { failure, planDigest } = outcome;
 	if (target.isComment) {
-		const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : '';
+		const digest = (failure === undefined && planDigest) || '';
+		// The job summary advises to run `deploy`, which a merge does here.
+		const isAppliedByMerge = outcome.operation === 'plan' && digest !== '' && (0,plan_kind/* planKind */.yM)(outcome.plan) !== 'none';
+		const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : '';
 		// Labels for control characters take space, so they must be in place before the plan is shortened.
-		const shown = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planWord(outcome) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
+		const shown = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planWord(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
 		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(shown)['plan-markdown'];
-		return { kind: 'comment', ...about, digest: (failure === undefined && planDigest) || '', markdown };
+		return { kind: 'comment', ...about, digest, markdown };
 	}
 	if (failure === undefined)
 		return { kind: 'issue', ...about };
@@ -2089,6 +2097,7 @@ const isPlannedOutage = ({ verdict, cancelled }) => verdict !== undefined &&
 	verdict.findings.some(({ severity }) => severity === 'error') &&
 	(0,maintenance/* isOnlyMaintenance */.ah)(verdict) &&
 	hasQuorum(verdict);
+const howToApply = (digest) => `**To apply this plan,** have someone who did not push this commit approve the pull request, and merge it. The plan's digest is \`${digest}\`.\n\n`;
 const UNREADABLE_FILE = '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n';
 const planWord = ({ operation }) => (0,operations/* isPlanOnly */.Mr)(operation) ? operation : 'plan';
 const describeProblem = (outcome) => {
@@ -2108,6 +2117,13 @@ const describeProblem = (outcome) => {
 const fold = (line) => line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? [''];
 
 ;// CONCATENATED MODULE: ./src/run/forge.ts
+
+
+
+
+
+
+
 
 
 
@@ -2143,14 +2159,42 @@ const sendNotification = async (ci, inputs, outcome, cancel) => {
 		ci.warning(`The notification could not be sent: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 	}
 };
+const failIfApprovalIsVoid = async (ci, given, { operation, plan, planDigest: digest, failure }, { signal, redact }) => {
+	if (given.read('expect-plan') !== forge/* FROM_PULL_REQUEST */.L || !(0,operations/* isPlanOnly */.Mr)(operation) || failure !== undefined)
+		return;
+	if (plan === undefined || digest === undefined || (0,plan_kind/* planKind */.yM)(plan) === 'none')
+		return;
+	const { checkBeforeMerge } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 34911));
+	const subject = `${clusterNames(given)[0]} ${operation}`;
+	const refusal = await checkBeforeMerge({ subject, digest }, accessFor(ci, given, signal)).catch((error) => ({ unverified: { what: `the approval was not checked: ${(0,src_failure/* errorSentence */.O8)(error)}` } }));
+	if (refusal === undefined)
+		return;
+	const error = new src_failure/* Failure */.HR('unmet' in refusal ? refusal.unmet : refusal.unverified);
+	ci.output('failure', redact(error.message));
+	ci.fail((0,error_layout/* layOutError */.B)(error, redact));
+};
+const clusterFiles = ({ file, cluster }) => {
+	if (file === undefined || cluster === undefined)
+		return [];
+	const config = (0,external_node_path_.resolve)(file.path);
+	const root = (0,git/* repositoryRoot */.Hn)(config) ?? (0,git/* realPath */.Ye)((0,external_node_path_.resolve)(process.env['GITHUB_WORKSPACE'] ?? ''));
+	const named = [...cluster.values.values()].flatMap(({ text }) => (0,chosen_cluster/* filesNamedBy */.Si)(text));
+	const paths = [config, ...named.map((path) => (0,external_node_path_.resolve)(config, '..', path.trim()))];
+	const { GITHUB_RUN_ATTEMPT: attempt, GITHUB_WORKFLOW_REF: ref = '' } = process.env;
+	const workflow = Number(attempt) > 1 ? /\.\w+\/workflows\/[^/@]+(?=@)/.exec(ref) : null;
+	const files = new Set([...paths.map((path) => (0,external_node_path_.relative)(root, (0,git/* realPath */.Ye)(path))), ...(workflow ?? [])]);
+	return [...files].filter((path) => !path.startsWith('../'));
+};
 const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 	const { desired } = inputs;
 	const subject = `${clusterNames(given)[0]} ${(0,operations/* operationWord */.MW)({ operation: desired.operation, mode: 'plan' })}`;
-	const { findApproval } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 35776));
-	const result = await findApproval(subject, accessFor(ci, given, signal));
+	const { findApproval } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 34911));
+	const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal));
 	const state = (0,blocked/* describeStateBeforeStep */.OE)();
-	if ('unmet' in result)
-		throw new src_failure/* Failure */.HR({ ...result.unmet, state, kinds: [blocked/* PLAN_NOT_APPROVED */.mB] });
+	if ('unmet' in result) {
+		const next = [result.unmet.next, NEW_PULL_REQUEST].filter(Boolean).join('; otherwise, ');
+		throw new src_failure/* Failure */.HR({ ...result.unmet, state, next, kinds: [blocked/* PLAN_NOT_APPROVED */.mB] });
+	}
 	if ('unverified' in result)
 		throw new src_failure/* Failure */.HR({ ...result.unverified, state });
 	ci.info(`${result.reviewer} approved the plan in pull request #${result.pull}: ${result.digest}`);
@@ -2310,7 +2354,8 @@ const main = async (commandLine) => {
 	};
 	// A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
 	const hasUserDigest = source.read('expect-plan') !== '' && !process.env[table/* PLANS_FOR */.XW];
-	const { failure, commandFor } = run && hasUserDigest
+	// A refusal of the approval itself has its own advice.
+	const { failure, commandFor } = run && hasUserDigest && run.inputs.desired.expectPlan !== forge/* FROM_PULL_REQUEST */.L
 		? adviseAfterApprovedRun(run.given.operation, run.progress, ending, source.read('expect-plan') === forge/* FROM_PULL_REQUEST */.L)
 		: ending;
 	const outcome = (0,run_run/* outcomeOf */.sG)({
@@ -2332,8 +2377,10 @@ const main = async (commandLine) => {
 	});
 	// The outcome is reported, even if the step is killed while it waits for the API.
 	ci.state(port/* STATE */.c4.finished, 'true');
-	if (system === 'github')
+	if (system === 'github') {
 		await sendNotification(ci, source, redacted, signal);
+		await failIfApprovalIsVoid(ci, source, redacted, { signal, redact });
+	}
 	annotations.end();
 	if (commandLine.json)
 		stdout.write((0,src_text/* visible */.RK)((0,json/* renderReportJson */.BK)(redacted, outputs)));
@@ -2488,8 +2535,6 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
 const plansChange = ({ operation, plan }) => (0,operations/* isPlanOnly */.Mr)(operation) && plan !== undefined && (0,plan_kind/* planKind */.yM)(plan) !== 'none';
 
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
-var chosen_cluster = __webpack_require__(81476);
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
 ;// CONCATENATED MODULE: ./src/terminal/cluster-names.ts
@@ -41070,4 +41115,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0b4cc2a709c3796ee84236504bbdc31b3d6d9cf5f531052f512c5de42465d2e1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1bd7d770736ed917cb9e676815397c30c9507a7e9e36f7a773ca5063e1fe6ec1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -995,4 +995,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0b4cc2a709c3796ee84236504bbdc31b3d6d9cf5f531052f512c5de42465d2e1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1bd7d770736ed917cb9e676815397c30c9507a7e9e36f7a773ca5063e1fe6ec1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2947,7 +2947,7 @@ const withoutTail = (text, noise) => {
 		end--;
 	return text.slice(0, end);
 };
-const jsonFields = (text) => {
+const text_jsonFields = (text) => {
 	try {
 		const value = JSON.parse(text);
 		return typeof value === 'object' && value !== null ? value : {};
@@ -3260,8 +3260,6 @@ const failureLines = (failure) => {
 };
 const failureText = (failure) => failureLines(failure).join('\n');
 
-;// CONCATENATED MODULE: external "node:fs/promises"
-var promises_namespaceObject = require("node:fs/promises");
 ;// CONCATENATED MODULE: ./src/ci/run-url.ts
 
 const githubRunUrl = (env, giteaVersion) => {
@@ -3331,7 +3329,7 @@ const isInAnyRange = (hostname, list) => {
 const familyOf = (address) => ((0,external_node_net_namespaceObject.isIP)(address) === 4 ? 'ipv4' : 'ipv6');
 
 ;// CONCATENATED MODULE: external "node:timers/promises"
-var external_node_timers_promises_namespaceObject = require("node:timers/promises");
+var promises_namespaceObject = require("node:timers/promises");
 ;// CONCATENATED MODULE: ./src/time/format.ts
 const format_formatByteProgress = (bytes, total) => total === undefined || total === 0
 	? formatMegabytes(bytes)
@@ -3381,7 +3379,7 @@ const formatAge = (ms) => {
 
 const pause = async (ms, signal) => {
 	try {
-		await (0,external_node_timers_promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
+		await (0,promises_namespaceObject.setTimeout)(ms, undefined, signal ? { signal } : {});
 	}
 	catch (error) {
 		// Node's AbortError hides the reason, which is the sentence people need.
@@ -3506,7 +3504,7 @@ const parseReply = (label, reply) => {
 	const { status, text } = reply;
 	const answered = `${label} returned ${status}`;
 	if (status >= 400) {
-		const { message } = jsonFields(text);
+		const { message } = text_jsonFields(text);
 		const detail = typeof message === 'string' && message !== '' ? ` (${visibleLine(message)})` : '';
 		const waitMs = rateLimitWaitMs(reply);
 		if (waitMs === undefined)
@@ -3549,11 +3547,12 @@ const withRetries = async (work, { log, signal }) => {
 		}
 	}
 };
-const unlessDenied = (request) => request.catch((error) => {
+const api_unlessDenied = (request) => request.catch((error) => {
 	if (error instanceof ApiFailure && error.isDenied)
 		return undefined;
 	throw error;
 });
+const ENABLE_ISSUES = "enable issues in the repository's settings";
 const explainApiError = (error, permissions) => {
 	const why = (error instanceof ApiFailure && error.facts.why) || failure_errorSentence(error).replace(/\.$/, '');
 	if (!(error instanceof ApiFailure))
@@ -3561,9 +3560,11 @@ const explainApiError = (error, permissions) => {
 	if (error.status === 401)
 		return { why, next: 'check that github-token is valid for this server' };
 	if (error.status === 410)
-		return { why, next: "enable issues in the repository's settings" };
+		return { why, next: ENABLE_ISSUES };
+	// Gitea answers 404 if issues are disabled.
+	const otherwise = error.status === 404 && permissions.includes('issues') ? `, or ${ENABLE_ISSUES}` : '';
 	if (error.isDenied)
-		return { why, next: `add ${permissions} to the job's permissions` };
+		return { why, next: `add ${permissions} to the job's permissions${otherwise}` };
 	if (error.status < 400)
 		return {
 			why,
@@ -3576,7 +3577,11 @@ const explainApiError = (error, permissions) => {
 	};
 };
 
+;// CONCATENATED MODULE: external "node:fs/promises"
+var external_node_fs_promises_namespaceObject = require("node:fs/promises");
 ;// CONCATENATED MODULE: ./src/forge/repository.ts
+
+
 
 const requireVariable = (env, name) => {
 	const value = env[name];
@@ -3584,6 +3589,13 @@ const requireVariable = (env, name) => {
 		throw new Error(`the runner did not set ${name}`);
 	return value;
 };
+const readEvent = async (env) => text_jsonFields(await (0,external_node_fs_promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
+const pullRequestOfEvent = async (env) => {
+	const event = await readEvent(env);
+	const { number, head } = (event['pull_request'] ?? {});
+	return number && head?.sha ? { number, commit: head.sha } : undefined;
+};
+const encodePath = (name) => name.split('/').map(encodeURIComponent).join('/');
 const openRepository = async ({ env, token, signal }) => {
 	const url = requireVariable(env, 'GITHUB_API_URL');
 	const path = `repos/${requireVariable(env, 'GITHUB_REPOSITORY')}`;
@@ -3591,13 +3603,13 @@ const openRepository = async ({ env, token, signal }) => {
 	return { api, path, login: await ownLogin(api, url, env) };
 };
 const ownLogin = async (api, url, env) => {
-	const user = await unlessDenied(api.request('GET', 'user'));
+	const user = await api_unlessDenied(api.request('GET', 'user'));
 	if (user !== undefined)
 		return user.login;
 	if (api.isGitea)
 		return env['FORGEJO_ACTIONS'] === 'true' ? 'forgejo-actions' : 'gitea-actions';
 	const graphql = /\/api\/v3\/?$/.test(url) ? '../graphql' : 'graphql';
-	const reply = await unlessDenied(api.request('POST', graphql, { query: '{ viewer { login } }' }));
+	const reply = await api_unlessDenied(api.request('POST', graphql, { query: '{ viewer { login } }' }));
 	return `${(reply?.data?.viewer?.login ?? 'github-actions').replace(/\[bot\]$/, '')}[bot]`;
 };
 const markerOf = (subject) => `<!-- etcd ${subject}:`;
@@ -3606,7 +3618,7 @@ const ownPosts = ({ login }, posts, subjects) => posts.filter(({ user, body }) =
 ;// CONCATENATED MODULE: ./src/forge/plan-comment.ts
 
 const planMarker = (subject, { commit, digest }) => `${markerOf(subject)} ${commit} ${digest} -->`;
-const parsePlanMarker = (body) => {
+const plan_comment_parsePlanMarker = (body) => {
 	const [, commit, digest = ''] = /^<!-- etcd [^:\n]+: ([0-9a-f]{40,64}) ([0-9a-f]{64})? -->/.exec(body) ?? [];
 	return commit === undefined ? undefined : { commit, digest };
 };
@@ -3615,9 +3627,82 @@ const findPlanComment = async (repository, pull, subjects) => {
 	return ownPosts(repository, comments, subjects).at(-1);
 };
 
+;// CONCATENATED MODULE: ./src/forge/pushes.ts
+
+
+const pushes_pusherOf = (repository, pull, commit) => unlessDenied((repository.api.isGitea ? pusherInTimeline : pusherInActivity)(repository, pull, commit));
+const pusherInActivity = async ({ api, path }, { head }, commit) => {
+	const query = new URLSearchParams({ ref: `refs/heads/${head.ref}`, per_page: '100' }).toString();
+	const newestFirst = await api.request('GET', `${path}/activity?${query}`);
+	// Restoring a deleted branch is a later activity with the same commit.
+	return newestFirst.findLast(({ after }) => after === commit)?.actor?.login;
+};
+const pusherInTimeline = async ({ api, path }, { number }, commit) => {
+	const events = await api.list(`${path}/issues/${number}/timeline`);
+	const push = events.find(({ type, body }) => {
+		const commits = type === 'pull_push' && jsonFields(body)['commit_ids'];
+		return Array.isArray(commits) && commits.includes(commit);
+	});
+	return push?.user?.login;
+};
+
+;// CONCATENATED MODULE: ./src/forge/reviews.ts
+
+
+const DECISIONS = ['APPROVED', 'DISMISSED', 'CHANGES_REQUESTED', 'REQUEST_CHANGES'];
+const latestReviews = async ({ api, path }, pull) => {
+	const reviews = await api.list(`${path}/pulls/${pull}/reviews`);
+	return new Map(reviews.flatMap((review) => review.user && DECISIONS.includes(review.state) ? [[review.user.login, review]] : []));
+};
+const isApproval = ({ state, dismissed }) => state === 'APPROVED' && !dismissed;
+const coversCommit = (review, head) => review.commit_id === head || review.stale === false;
+const followsComment = (review, comment) => Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at);
+const isCommentApproved = async (repository, { number, commit }, comment) => [...(await latestReviews(repository, number)).values()].some((review) => isApproval(review) && coversCommit(review, commit) && followsComment(review, comment));
+const findApprover = async (repository, pull, comment) => {
+	const planned = parsePlanMarker(comment.body ?? '')?.commit;
+	const objections = [];
+	let allowsMerge = false;
+	for (const [login, review] of await latestReviews(repository, pull.number)) {
+		// GitHub may have moved the review to a commit of someone who only updated the branch.
+		const commits = new Set([review.commit_id ?? pull.head.sha, planned ?? pull.head.sha]);
+		const pushers = await Promise.all([...commits].map((commit) => pusherOf(repository, pull, commit)));
+		const isCounted = isApproval(review) && (await canWrite(repository, login, review));
+		const objection = objectionTo(review, { pull, comment, pushers }, repository.login) ??
+			(isCounted ? undefined : 'has no write access');
+		if (objection === undefined)
+			return { reviewer: login, isPusherKnown: !pushers.includes(undefined) };
+		objections.push(`${login} ${objection}`);
+		allowsMerge ||= isCounted;
+	}
+	return { objections, allowsMerge };
+};
+const objectionTo = (review, { pull, comment, pushers }, own) => {
+	const { user, state } = review;
+	if (state === 'DISMISSED' || review.dismissed)
+		return 'submitted a review that was dismissed';
+	if (state !== 'APPROVED')
+		return 'requested changes';
+	if (user?.login === pull.user?.login)
+		return 'is the author of the pull request';
+	if (!coversCommit(review, pull.head.sha))
+		return 'approved an earlier commit';
+	if (pushers.includes(user?.login))
+		return 'pushed the commit that they approved';
+	if (user?.login === own)
+		return 'is the account that posts the plan';
+	if (user?.type === 'Bot')
+		return 'is a bot';
+	return followsComment(review, comment) ? undefined : 'approved before the plan comment was last changed';
+};
+const canWrite = async ({ api, path }, login, review) => {
+	if (api.isGitea)
+		return review.official === true;
+	const { permission } = await api.request('GET', `${path}/collaborators/${encodeURIComponent(login)}/permission`);
+	return permission === 'admin' || permission === 'write';
+};
+
 ;// CONCATENATED MODULE: ./src/forge/notify.ts
 // The post step bundles this file.
-
 
 
 
@@ -3644,14 +3729,9 @@ const notify = async (notification, access) => {
 };
 const runUrl = async ({ api }, env) => {
 	const server = api.isGitea
-		? await unlessDenied(api.request('GET', 'version'))
+		? await api_unlessDenied(api.request('GET', 'version'))
 		: undefined;
 	return githubRunUrl(env, server?.version);
-};
-const pullRequestOfEvent = async (env) => {
-	const event = jsonFields(await (0,promises_namespaceObject.readFile)(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'));
-	const { number, head } = (event['pull_request'] ?? {});
-	return number && head?.sha ? { number, commit: head.sha } : undefined;
 };
 const updateComment = async (notification, access) => {
 	const { cluster, subjects, digest, markdown } = notification;
@@ -3661,12 +3741,15 @@ const updateComment = async (notification, access) => {
 		return ci.warning('No plan comment was posted, because no pull request started this run.');
 	const repository = await openRepository(access);
 	const { api, path } = repository;
+	const existing = await findPlanComment(repository, pull.number, subjects);
+	const isSamePlan = existing && digest !== '' && plan_comment_parsePlanMarker(existing.body ?? '')?.digest === digest;
+	if (isSamePlan && (await isCommentApproved(repository, pull, existing)))
+		return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`);
 	const body = [
 		planMarker(subjects[0], { commit: pull.commit, digest }),
 		`Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
 		markdown,
 	].join('\n\n');
-	const existing = await findPlanComment(repository, pull.number, subjects);
 	const comment = existing
 		? await api.request('PATCH', `${path}/issues/comments/${existing.id}`, { body })
 		: await api.request('POST', `${path}/issues/${pull.number}/comments`, { body });
@@ -4425,9 +4508,9 @@ const removeUnfinishedCacheFiles = async (cacheDir, partial) => {
 	// An empty or shorter prefix would match the files of other processes.
 	if (!/^\.partial-[0-9a-f-]{36}-$/.test(partial))
 		return [];
-	const left = (await (0,promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
+	const left = (await (0,external_node_fs_promises_namespaceObject.readdir)(cacheDir).catch(() => [])).filter((name) => name.startsWith(partial));
 	for (const name of left)
-		await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
+		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(cacheDir, name), { recursive: true, force: true });
 	return left;
 };
 const withPartialFile = async (cacheDir, work) => {
@@ -4608,9 +4691,9 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
 const removePublicFolders = async (tempDir) => {
-	const left = (await (0,promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
+	const left = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
 	for (const name of left)
-		await (0,promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
+		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
 	return left;
 };
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
@@ -4652,7 +4735,7 @@ const post = async () => {
 	catch (error) {
 		ci.warning(`Temporary files could not be removed from this machine: ${failure_errorSentence(error)}`);
 	}
-	const notification = jsonFields(savedState(STATE.notification));
+	const notification = text_jsonFields(savedState(STATE.notification));
 	if (notification.kind)
 		await notify(notification, { ci, token, env: process.env });
 };

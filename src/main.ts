@@ -20,7 +20,12 @@ import { abortedRunFailure, isCancelled, watchSignals } from './run/ending/cance
 import { removeStaleRunnerFiles } from './run/ending/clean-up.js'
 import { publishOutcome, limitAnnotations } from './run/ending/finish.js'
 import { adviseAfterApprovedRun } from './run/ending/spent-approval.js'
-import { prepareNotification, sendNotification, withApprovedDigest } from './run/forge.js'
+import {
+  failIfApprovalIsVoid,
+  prepareNotification,
+  sendNotification,
+  withApprovedDigest,
+} from './run/forge.js'
 import { performOperation } from './run/operations.js'
 import { newRun, outcomeOf, type Run } from './run/run.js'
 import { PARTIAL } from './runner/archive.js'
@@ -60,8 +65,9 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   }
   // A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
   const hasUserDigest = source.read('expect-plan') !== '' && !process.env[PLANS_FOR]
+  // A refusal of the approval itself has its own advice.
   const { failure, commandFor } =
-    run && hasUserDigest
+    run && hasUserDigest && run.inputs.desired.expectPlan !== FROM_PULL_REQUEST
       ? adviseAfterApprovedRun(
           run.given.operation,
           run.progress,
@@ -88,7 +94,10 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
   })
   // The outcome is reported, even if the step is killed while it waits for the API.
   ci.state(STATE.finished, 'true')
-  if (system === 'github') await sendNotification(ci, source, redacted, signal)
+  if (system === 'github') {
+    await sendNotification(ci, source, redacted, signal)
+    await failIfApprovalIsVoid(ci, source, redacted, { signal, redact })
+  }
   annotations.end()
   if (commandLine.json) stdout.write(visible(renderReportJson(redacted, outputs)))
   // Only the login shows that a key is missing, because some hosts need none.

@@ -75,8 +75,13 @@ const newState = () => {
     pushes: [] as { readonly after: string; readonly by: string }[],
     /** The permission of each collaborator. Everyone else can read. */
     permissions: {} as Record<string, string>,
+    /** Whether the branch has classic protection. `rules` are those of rulesets. */
     isProtected: true,
     rules: [] as object[],
+    /** The branch's latest commit, if that is not the last merge. */
+    tip: undefined as string | undefined,
+    /** The blob IDs of files, by commit and path. */
+    files: {} as Record<string, Record<string, string>>,
     addComment: (issue: number, login: string, body: string) => {
       state.comments.push({ ...newPost(login, body), issue })
       return state.comments.at(-1)!
@@ -184,6 +189,19 @@ export const ROUTES: readonly Route[] = [
     /^GET commits\/(\w+)\/pulls$/,
     ({ pulls }, request, sha) => paged(pulls.filter(({ commit }) => commit === sha).map(pullJson), request),
   ],
+  [
+    'pulls/get',
+    /^GET pulls\/(\d+)$/,
+    ({ pulls }, _, number) => ok(pulls.filter((pull) => pull.number === Number(number)).map(pullJson)[0]),
+  ],
+  [
+    'repos/get-content',
+    /^GET contents\/(.+)$/,
+    ({ files }, { query }, path) => {
+      const sha = files[query.get('ref') ?? '']?.[decodeURIComponent(path)]
+      return sha === undefined ? ok({ message: 'Not Found' }, 404) : ok({ sha })
+    },
+  ],
   ['pulls/list-reviews', /^GET pulls\/\d+\/reviews$/, ({ reviews }, request) => paged(reviews, request)],
   [
     'repos/get-collaborator-permission-level',
@@ -198,7 +216,13 @@ export const ROUTES: readonly Route[] = [
   [
     'repos/get-branch',
     /^GET branches\/(.+)$/,
-    (state, _, name) => ok({ name, protected: state.isProtected }),
+    ({ isProtected, rules, tip, pulls }, _, name) =>
+      ok({
+        name,
+        commit: { sha: tip ?? pulls.at(-1)?.commit },
+        protected: isProtected || rules.length > 0,
+        protection: { enabled: isProtected },
+      }),
   ],
   ['repos/get-branch-rules', /^GET rules\/branches\/.+$/, ({ rules }) => ok(rules)],
 ]

@@ -144,6 +144,7 @@ describe('a notification that cannot be sent', () => {
   it.each<[string, Reply, RegExp, number]>([
     ['the token lacks the permission', { status: 404 }, /add "issues: write"/, 1],
     ['issues are disabled', { status: 410 }, /enable issues/, 1],
+    ['issues are disabled on Gitea', { status: 404 }, /permissions, or enable issues/, 1],
     ['the token is invalid', { status: 401 }, /check that github-token is valid/, 1],
     [
       'the rate limit lasts too long',

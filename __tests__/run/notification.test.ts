@@ -135,6 +135,12 @@ describe('a plan comment', () => {
     })
   })
 
+  it('advises to approve and merge, instead of running deploy', () => {
+    const { markdown } = notificationOf(PLAN, planned) as { markdown: string }
+    expect(markdown).toMatch(/^\*\*To apply this plan,\*\*.*approve the pull request, and merge it.*d{64}/)
+    expect(markdown).not.toContain('run `deploy`')
+  })
+
   it("fits GitHub's size limit if hosts send control characters", () => {
     const warnings = Array.from({ length: 200 }, (_, index) => `${index} ${'\u001b'.repeat(1000)}`)
     const { markdown } = notificationOf(PLAN, { ...planned, warnings }) as { markdown: string }

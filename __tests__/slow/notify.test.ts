@@ -1,10 +1,10 @@
 /** The bundle and its post step against GitHub's API on loopback. No host answers, so every run fails. */
-import { readFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
 import { cancel, run, type RunResult, start } from '../../lab/runner.js'
 import { BOT, deny, TOKEN } from '../forge/github-server.js'
-import { DIGEST, EARLIER, HEAD, PULL, releasedComment, startJob } from '../forge/job.fixture.js'
+import { DIGEST, EARLIER, HEAD, MERGE, PULL, releasedComment, startJob } from '../forge/job.fixture.js'
 import { deploy } from '../inputs/setting.js'
 
 const UNREACHABLE = {
@@ -91,3 +91,37 @@ it('expect-plan: pull-request refuses an unapproved deploy before it connects', 
   ])
   expect(result.report).toMatchObject({ failed: { kinds: ['plan-not-approved'] }, timings: [] })
 })
+
+it.each(['clusters/etcd.yml', 'clusters/production/args', '.github/workflows/deploy.yml'])(
+  'expect-plan: pull-request refuses a re-run after a later commit has changed %s',
+  async (changed) => {
+    const { github, env, folder } = await startJob()
+    const config = join(folder, 'clusters/etcd.yml')
+    mkdirSync(join(folder, 'clusters/production'), { recursive: true })
+    writeFileSync(config, "clusters: { production: { etcd-args: '@production/args' } }")
+    writeFileSync(join(folder, 'clusters/production/args'), '--auto-compaction-retention=8h')
+    github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
+    github.permissions = { bob: 'write' }
+    github.addComment(PULL, BOT, releasedComment(HEAD, DIGEST))
+    github.addReview('bob', 'APPROVED', HEAD)
+    github.tip = 'e'.repeat(40)
+    github.files[MERGE] = { 'clusters/etcd.yml': 'same', [changed]: 'approved' }
+    github.files[github.tip] = { 'clusters/etcd.yml': 'same', [changed]: 'reverted' }
+    const rerun = {
+      GITHUB_WORKSPACE: folder,
+      GITHUB_RUN_ATTEMPT: '2',
+      GITHUB_WORKFLOW_REF: 'org/repo/.github/workflows/deploy.yml@refs/heads/main',
+    }
+    const inputs = { ...UNREACHABLE, config, cluster: 'production', 'expect-plan': 'pull-request' }
+    const result = await run(inputs, { env: { ...env, ...rerun } })
+    expect(result.errors).toEqual([
+      [
+        'expect-plan found no approved plan.',
+        `  Cause: the approval is for commit ccccccc, and a later commit has changed ${changed}.`,
+        '  State: nothing was changed on any host.',
+        '  Next:  do nothing if the deploy of commit eeeeeee succeeds; otherwise, open a pull request that edits the cluster file, wait for its plan comment, have a second person approve it, and merge it.',
+      ].join('\n'),
+    ])
+    expect(result.report).toMatchObject({ failed: { kinds: ['plan-not-approved'] }, timings: [] })
+  },
+)

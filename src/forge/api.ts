@@ -178,13 +178,17 @@ export const unlessDenied = <T>(request: Promise<T>): Promise<T | undefined> =>
     throw error
   })
 
+const ENABLE_ISSUES = "enable issues in the repository's settings"
+
 /** Returns the cause of an error and the next step. `permissions` are those that the requests need. */
 export const explainApiError = (error: unknown, permissions: string): { why: string; next: string } => {
   const why = (error instanceof ApiFailure && error.facts.why) || errorSentence(error).replace(/\.$/, '')
   if (!(error instanceof ApiFailure)) return { why, next: "check the runner's GITHUB_ variables" }
   if (error.status === 401) return { why, next: 'check that github-token is valid for this server' }
-  if (error.status === 410) return { why, next: "enable issues in the repository's settings" }
-  if (error.isDenied) return { why, next: `add ${permissions} to the job's permissions` }
+  if (error.status === 410) return { why, next: ENABLE_ISSUES }
+  // Gitea answers 404 if issues are disabled.
+  const otherwise = error.status === 404 && permissions.includes('issues') ? `, or ${ENABLE_ISSUES}` : ''
+  if (error.isDenied) return { why, next: `add ${permissions} to the job's permissions${otherwise}` }
   if (error.status < 400)
     return {
       why,

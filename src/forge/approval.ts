@@ -1,28 +1,21 @@
 /** Finds the plan that a second person approved in the pull request of the commit that is deployed. */
 import { Failure, type FailureFacts } from '../failure.js'
+import { pause } from '../time/abort.js'
 import { explainApiError, unlessDenied, withRetries } from './api.js'
+import { protectionWarning, readBranch } from './branch.js'
 import { findPlanComment, parsePlanMarker } from './plan-comment.js'
-import { lastPusher, protectionWarning, type PullRequest } from './pushes.js'
+import type { PullRequest } from './pushes.js'
 import {
   type Access,
+  encodePath,
   openRepository,
   type Post,
+  pullRequestOfEvent,
+  readEvent,
   type Repository,
   requireVariable,
-  type User,
 } from './repository.js'
-
-interface Review {
-  readonly id: number
-  readonly user: User | null
-  readonly state: string
-  readonly commit_id: string | null
-  readonly submitted_at?: string
-  /** Only on Gitea, where a dismissed review keeps its state. */
-  readonly dismissed?: boolean
-  /** Only on Gitea: the reviewer has write access, or branch protection lists them as an approver. */
-  readonly official?: boolean
-}
+import { findApprover } from './reviews.js'
 
 export interface Approval {
   readonly digest: string
@@ -32,21 +25,29 @@ export interface Approval {
   readonly warning: string | undefined
 }
 
+interface ApprovalRequest {
+  /** The subject of the plan comment. */
+  readonly subject: string
+  /** The cluster file and the files that it refers to, relative to the repository's root. */
+  readonly files: readonly string[]
+  readonly indexWaitsMs?: readonly number[]
+}
+
+type Refusal = { readonly unmet: FailureFacts } | { readonly unverified: FailureFacts }
+
+/** GitHub lists the pull request of a commit only some seconds, or tens of seconds, after the merge. */
+const INDEX_WAITS_MS = [2000, 4000, 8000, 16_000, 30_000]
+
 /** A condition for the approval is not met. */
 class NotApproved extends Failure {
-  constructor(why: string, each?: readonly string[]) {
-    super({ what: 'expect-plan found no approved plan', why, each })
+  constructor(why: string, facts: Partial<FailureFacts> = {}) {
+    super({ what: 'expect-plan found no approved plan', why, ...facts })
   }
 }
 
-/** `subject` is that of the plan comment. Returns an approval only if every condition is verified. */
-export const findApproval = async (
-  subject: string,
-  access: Access,
-): Promise<Approval | { readonly unmet: FailureFacts } | { readonly unverified: FailureFacts }> => {
-  const { ci, signal } = access
+const resultOrRefusal = async <T>(check: () => Promise<T>, { ci, signal }: Access): Promise<T | Refusal> => {
   try {
-    return await withRetries(() => verify(subject, access), { log: (line) => ci.info(line), signal })
+    return await withRetries(check, { log: (line) => ci.info(line), signal })
   } catch (error) {
     signal?.throwIfAborted()
     if (error instanceof NotApproved) return { unmet: error.facts }
@@ -55,100 +56,134 @@ export const findApproval = async (
   }
 }
 
-const verify = async (subject: string, access: Access): Promise<Approval> => {
+/** Returns an approval only if every condition is verified. `unmet.next` is a way to avoid a new review. */
+export const findApproval = (request: ApprovalRequest, access: Access): Promise<Approval | Refusal> =>
+  resultOrRefusal(() => verify(request, access), access)
+
+/**
+ * Returns a refusal if the server would allow the merge of this run's pull request, but the deploy would
+ * reject its approvals. Without any approval, branch protection blocks the merge by itself.
+ */
+export const checkBeforeMerge = (
+  { subject, digest }: { readonly subject: string; readonly digest: string },
+  access: Access,
+): Promise<Refusal | undefined> =>
+  resultOrRefusal(async () => {
+    const { number } = (await pullRequestOfEvent(access.env)) ?? {}
+    if (number === undefined) return undefined
+    const repository = await openRepository(access)
+    const what = 'the deploy would be refused after the merge'
+    const comment = await findPlanComment(repository, number, [subject])
+    if (comment === undefined || parsePlanMarker(comment.body ?? '')?.digest !== digest)
+      throw new NotApproved(`pull request #${number} has no comment with this plan`, {
+        what,
+        next: 'set notify: comment, or fix the cause in its warning, and re-run this job',
+      })
+    const pull = await repository.api.request<PullRequest>('GET', `${repository.path}/pulls/${number}`)
+    const result = await findApprover(repository, pull, comment)
+    if ('reviewer' in result || !result.allowsMerge) return undefined
+    throw new NotApproved(`no review of pull request #${number} approves this plan`, {
+      what,
+      each: result.objections,
+      next: 'have a second person approve the plan in the comment, and then re-run this job',
+    })
+  }, access)
+
+const verify = async (request: ApprovalRequest, access: Access): Promise<Approval> => {
   const repository = await openRepository(access)
-  const pull = await findMergedPull(repository, access.env)
-  const comment = await findPlanComment(repository, pull.number, [subject])
-  if (comment === undefined)
-    throw new NotApproved(
-      `pull request #${pull.number} has no comment by ${repository.login} with the ${subject}`,
-    )
-  const digest = digestOfLastCommit(comment, pull)
-  const pusher = await lastPusher(repository, pull)
-  const reviewer = await findApprover(repository, { pull, comment, pusher })
-  const warning = await protectionWarning(repository, pull, pusher !== undefined)
-  return { digest, reviewer, pull: pull.number, warning }
+  const { commit, pull, comment } = await findPlannedMerge(repository, request, access)
+  const digest = parsePlanMarker(comment.body ?? '')?.digest
+  if (!digest) throw new NotApproved(`the last plan of pull request #${pull.number} failed`)
+  const result = await findApprover(repository, pull, comment)
+  if ('objections' in result)
+    throw result.objections.length === 0
+      ? new NotApproved(`nobody approved pull request #${pull.number}`)
+      : new NotApproved(`no review of pull request #${pull.number} counts as an approval`, {
+          each: result.objections,
+        })
+  const branch = await readBranch(repository, pull.base.ref)
+  await refuseIfOutdated(repository, { files: request.files, commit, tip: branch?.tip }, access.env)
+  const warning = await protectionWarning(repository, pull, { branch, isPusherKnown: result.isPusherKnown })
+  return { digest, reviewer: result.reviewer, pull: pull.number, warning }
 }
 
 const short = (commit: string): string => commit.slice(0, 7)
 
-const findMergedPull = async ({ api, path }: Repository, env: NodeJS.ProcessEnv): Promise<PullRequest> => {
-  const [commit, ref] = [requireVariable(env, 'GITHUB_SHA'), requireVariable(env, 'GITHUB_REF')]
-  // Gitea also answers 404 if the commit has no pull request.
-  const pulls = api.isGitea
-    ? [await unlessDenied(api.request<PullRequest>('GET', `${path}/commits/${commit}/pull`))]
-    : await api.list<PullRequest>(`${path}/commits/${commit}/pulls`)
-  // Other branches may have weaker protection.
-  const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref)
-  if (pull !== undefined) return pull
-  const branch = ref.replace(/^refs\/heads\//, '')
-  throw new NotApproved(`commit ${short(commit)} is not from a pull request that was merged into ${branch}`)
-}
-
-const digestOfLastCommit = (comment: Post, { number, head }: PullRequest): string => {
-  const planned = parsePlanMarker(comment.body ?? '')
-  if (planned?.commit !== head.sha)
-    throw new NotApproved(
-      `the plan comment of pull request #${number} is not for its last commit, ${short(head.sha)}`,
-    )
-  if (planned.digest === '') throw new NotApproved(`the last plan of pull request #${number} failed`)
-  return planned.digest
-}
-
-interface Reviewed {
-  readonly pull: PullRequest
-  readonly comment: Post
-  readonly pusher: string | undefined
-}
-
-/** Reviews in the other states, such as comments, leave the reviewer's earlier decision in force. */
-const DECISIONS: readonly string[] = ['APPROVED', 'DISMISSED', 'CHANGES_REQUESTED', 'REQUEST_CHANGES']
-
-const findApprover = async (repository: Repository, reviewed: Reviewed): Promise<string> => {
-  const { number } = reviewed.pull
-  const reviews = await repository.api.list<Review>(`${repository.path}/pulls/${number}/reviews`)
-  const latest = new Map(
-    reviews.flatMap((review) =>
-      review.user && DECISIONS.includes(review.state) ? [[review.user.login, review]] : [],
-    ),
-  )
-  const objections: string[] = []
-  for (const [login, review] of latest) {
-    const objection =
-      objectionTo(review, reviewed, repository.login) ??
-      ((await canWrite(repository, login, review)) ? undefined : 'has no write access')
-    if (objection === undefined) return login
-    objections.push(`${login} ${objection}`)
+/** Finds the push's newest merge with a plan comment. A merge queue pushes several pull requests at once. */
+const findPlannedMerge = async (
+  repository: Repository,
+  { subject, indexWaitsMs = INDEX_WAITS_MS }: ApprovalRequest,
+  access: Access,
+): Promise<{ commit: string; pull: PullRequest; comment: Post }> => {
+  const { env } = access
+  const isPush = env['GITHUB_EVENT_NAME'] === 'push'
+  const event = isPush && !repository.api.isGitea ? await readEvent(env) : undefined
+  const pushed = ((event?.['commits'] ?? []) as readonly { id: string }[]).map(({ id }) => id)
+  let reason: string | undefined
+  for (const commit of new Set([requireVariable(env, 'GITHUB_SHA'), ...pushed.toReversed()])) {
+    const pull = await findMergedPull(repository, commit, event ? indexWaitsMs : [], access)
+    if (pull === undefined) {
+      const branch = requireVariable(env, 'GITHUB_REF').replace(/^refs\/heads\//, '')
+      throw new NotApproved(
+        reason ?? `commit ${short(commit)} is not from a pull request that was merged into ${branch}`,
+        event && { next: 're-run this job if GitHub was slow to record a merge' },
+      )
+    }
+    const comment = await findPlanComment(repository, pull.number, [subject])
+    if (comment !== undefined) return { commit, pull, comment }
+    reason ??= `pull request #${pull.number} has no comment by ${repository.login} with the ${subject}`
   }
-  throw objections.length === 0
-    ? new NotApproved(`nobody approved pull request #${number}`)
-    : new NotApproved(`no review of pull request #${number} counts as an approval`, objections)
+  throw new NotApproved(reason!)
 }
 
-const objectionTo = (
-  review: Review,
-  { pull, comment, pusher }: Reviewed,
-  own: string,
-): string | undefined => {
-  const { user, state } = review
-  if (state === 'DISMISSED' || review.dismissed) return 'submitted a review that was dismissed'
-  if (state !== 'APPROVED') return 'requested changes'
-  if (user?.login === pull.user?.login) return 'is the author of the pull request'
-  if (user?.login === pusher) return 'pushed the last commit'
-  if (user?.login === own) return 'is the account that posts the plan'
-  if (user?.type === 'Bot') return 'is a bot'
-  if (review.commit_id !== pull.head.sha) return 'approved an earlier commit'
-  // A re-run or an edit changes the comment. Times have whole seconds, so an equal time proves no order.
-  const isLater = Date.parse(review.submitted_at ?? '') > Date.parse(comment.updated_at)
-  return isLater ? undefined : 'approved before the plan comment was last changed'
+const findMergedPull = async (
+  { api, path }: Repository,
+  commit: string,
+  waitsMs: readonly number[],
+  { env, ci, signal }: Access,
+): Promise<PullRequest | undefined> => {
+  const ref = requireVariable(env, 'GITHUB_REF')
+  for (let attempt = 0; ; attempt++) {
+    // Gitea also answers 404 if the commit has no pull request.
+    const pulls = api.isGitea
+      ? [await unlessDenied(api.request<PullRequest>('GET', `${path}/commits/${commit}/pull`))]
+      : await api.list<PullRequest>(`${path}/commits/${commit}/pulls`)
+    // Other branches may have weaker protection.
+    const pull = pulls.find((each) => each?.merged_at && `refs/heads/${each.base.ref}` === ref)
+    if (pull !== undefined || attempt === waitsMs.length) return pull
+    if (attempt === 0) ci.info(`Waiting for GitHub to list the pull request of commit ${short(commit)}.`)
+    await pause(waitsMs[attempt]!, signal)
+  }
 }
 
-/** Everyone who can read a repository can submit a review. Gitea shows permissions only to administrators. */
-const canWrite = async ({ api, path }: Repository, login: string, review: Review): Promise<boolean> => {
-  if (api.isGitea) return review.official === true
-  const { permission } = await api.request<{ permission: string }>(
-    'GET',
-    `${path}/collaborators/${encodeURIComponent(login)}/permission`,
-  )
-  return permission === 'admin' || permission === 'write'
+/**
+ * A digest is valid again after a revert, so the approved commit's files must still be those of the deployed
+ * commit and of the branch's tip. If they cannot be compared, only the first attempt of a run is trusted.
+ */
+const refuseIfOutdated = async (
+  { api, path }: Repository,
+  { files, commit, tip }: { files: readonly string[]; commit: string; tip: string | undefined },
+  env: NodeJS.ProcessEnv,
+): Promise<void> => {
+  const blobAt = async (ref: string, file: string): Promise<string | undefined> => {
+    const url = `${path}/contents/${encodePath(file)}?ref=${ref}`
+    return (await unlessDenied(api.request<{ sha: string }>('GET', url)))?.sha
+  }
+  const blobsAt = (ref: string) => Promise.all(files.map((file) => blobAt(ref, file)))
+  const later = new Set([requireVariable(env, 'GITHUB_SHA'), tip].filter((each) => each !== commit))
+  if (later.size === 0) return
+  const approved = await blobsAt(commit)
+  for (const ref of later) {
+    const blobs = ref === undefined ? approved : await blobsAt(ref)
+    const changed = files.filter((_, index) => blobs[index] !== approved[index])
+    if (ref !== undefined && changed.length > 0)
+      throw new NotApproved(
+        `the approval is for commit ${short(commit)}, and a later commit has changed ${changed.join(', ')}`,
+        { next: `do nothing if the deploy of commit ${short(ref)} succeeds` },
+      )
+  }
+  if (Number(env['GITHUB_RUN_ATTEMPT']) > 1 && (tip === undefined || approved[0] === undefined))
+    throw new NotApproved(
+      `this is a re-run of commit ${short(commit)}, and the server does not show whether a later commit has changed the cluster's settings`,
+    )
 }

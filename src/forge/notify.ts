@@ -1,18 +1,17 @@
 // The post step bundles this file.
-import { readFile } from 'node:fs/promises'
 import { githubRunUrl } from '../ci/run-url.js'
-import { jsonFields } from '../text.js'
 import { explainApiError, unlessDenied, withRetries } from './api.js'
-import { findPlanComment, planMarker } from './plan-comment.js'
+import { findPlanComment, parsePlanMarker, planMarker } from './plan-comment.js'
 import {
   type Access,
   markerOf,
   openRepository,
   ownPosts,
   type Post,
+  pullRequestOfEvent,
   type Repository,
-  requireVariable,
 } from './repository.js'
+import { isCommentApproved } from './reviews.js'
 
 /** What `notify` is to report. It holds no secret, so the main step can leave it to the post step. */
 export type Notification = CommentNotification | IssueNotification
@@ -66,12 +65,6 @@ const runUrl = async ({ api }: Repository, env: NodeJS.ProcessEnv): Promise<stri
   return githubRunUrl(env, server?.version)
 }
 
-const pullRequestOfEvent = async (env: NodeJS.ProcessEnv) => {
-  const event = jsonFields(await readFile(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'))
-  const { number, head } = (event['pull_request'] ?? {}) as { number?: number; head?: { sha?: string } }
-  return number && head?.sha ? { number, commit: head.sha } : undefined
-}
-
 const updateComment = async (notification: CommentNotification, access: Access): Promise<void> => {
   const { cluster, subjects, digest, markdown } = notification
   const { ci, env } = access
@@ -80,12 +73,15 @@ const updateComment = async (notification: CommentNotification, access: Access):
     return ci.warning('No plan comment was posted, because no pull request started this run.')
   const repository = await openRepository(access)
   const { api, path } = repository
+  const existing = await findPlanComment(repository, pull.number, subjects)
+  const isSamePlan = existing && digest !== '' && parsePlanMarker(existing.body ?? '')?.digest === digest
+  if (isSamePlan && (await isCommentApproved(repository, pull, existing)))
+    return ci.info(`The plan is unchanged, so its comment and its approval stay: ${existing.html_url}`)
   const body = [
     planMarker(subjects[0], { commit: pull.commit, digest }),
     `Cluster \`${cluster}\` after merging ${pull.commit} ([log](${await runUrl(repository, env)})):`,
     markdown,
   ].join('\n\n')
-  const existing = await findPlanComment(repository, pull.number, subjects)
   const comment = existing
     ? await api.request<Post>('PATCH', `${path}/issues/comments/${existing.id}`, { body })
     : await api.request<Post>('POST', `${path}/issues/${pull.number}/comments`, { body })

@@ -1,3 +1,5 @@
+import { readFile } from 'node:fs/promises'
+import { jsonFields } from '../text.js'
 import { type Api, openApi, unlessDenied } from './api.js'
 
 export interface User {
@@ -39,6 +41,18 @@ export const requireVariable = (env: NodeJS.ProcessEnv, name: string): string =>
   if (!value) throw new Error(`the runner did not set ${name}`)
   return value
 }
+
+export const readEvent = async (env: NodeJS.ProcessEnv) =>
+  jsonFields(await readFile(requireVariable(env, 'GITHUB_EVENT_PATH'), 'utf8'))
+
+export const pullRequestOfEvent = async (env: NodeJS.ProcessEnv) => {
+  const event = await readEvent(env)
+  const { number, head } = (event['pull_request'] ?? {}) as { number?: number; head?: { sha?: string } }
+  return number && head?.sha ? { number, commit: head.sha } : undefined
+}
+
+/** Encodes the name of a branch or a file for an API path. */
+export const encodePath = (name: string): string => name.split('/').map(encodeURIComponent).join('/')
 
 export const openRepository = async ({ env, token, signal }: Access): Promise<Repository> => {
   const url = requireVariable(env, 'GITHUB_API_URL')

@@ -1,10 +1,16 @@
 /** Connects a run to `notify` and `expect-plan: pull-request`. Without those, no API code is loaded. */
+import { relative, resolve } from 'node:path'
 import { type Ci, STATE } from '../ci/port.js'
-import { operationWord } from '../cluster/operations.js'
+import { isPlanOnly, operationWord } from '../cluster/operations.js'
 import { errorSentence, Failure } from '../failure.js'
 import type { Access } from '../forge/repository.js'
+import { realPath, repositoryRoot } from '../git.js'
+import { filesNamedBy } from '../inputs/chosen-cluster.js'
+import { FROM_PULL_REQUEST } from '../inputs/forge.js'
 import type { Inputs } from '../inputs/read.js'
 import { describeStateBeforeStep, PLAN_NOT_APPROVED } from '../plan/blocked.js'
+import { planKind } from '../plan/plan-kind.js'
+import { layOutError } from '../report/error-layout.js'
 import type { Outcome } from '../report/outcome.js'
 import {
   clusterNames,
@@ -13,6 +19,7 @@ import {
   notificationIfKilled,
   notificationOf,
 } from './ending/notification.js'
+import { NEW_PULL_REQUEST } from './ending/spent-approval.js'
 import type { Run } from './run.js'
 
 const accessFor = (ci: Ci, { read }: GivenInputs, signal: AbortSignal): Access => ({
@@ -50,6 +57,46 @@ export const sendNotification = async (
   }
 }
 
+/**
+ * Fails a plan with `expect-plan: pull-request` if the pull request could be merged with approvals that the
+ * deploy would reject. Call it after the comment is posted, because the comment's time decides.
+ */
+export const failIfApprovalIsVoid = async (
+  ci: Ci,
+  given: GivenInputs,
+  { operation, plan, planDigest: digest, failure }: Outcome,
+  { signal, redact }: { readonly signal: AbortSignal; readonly redact: (text: string) => string },
+): Promise<void> => {
+  if (given.read('expect-plan') !== FROM_PULL_REQUEST || !isPlanOnly(operation) || failure !== undefined)
+    return
+  if (plan === undefined || digest === undefined || planKind(plan) === 'none') return
+  const { checkBeforeMerge } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
+  const subject = `${clusterNames(given)[0]} ${operation}`
+  const refusal = await checkBeforeMerge({ subject, digest }, accessFor(ci, given, signal)).catch(
+    (error: unknown) => ({ unverified: { what: `the approval was not checked: ${errorSentence(error)}` } }),
+  )
+  if (refusal === undefined) return
+  const error = new Failure('unmet' in refusal ? refusal.unmet : refusal.unverified)
+  ci.output('failure', redact(error.message))
+  ci.fail(layOutError(error, redact))
+}
+
+/**
+ * Returns the cluster file, and then the files that the cluster refers to, as paths in their repository. A
+ * re-run also repeats the inputs of its old workflow file.
+ */
+const clusterFiles = ({ file, cluster }: GivenInputs): readonly string[] => {
+  if (file === undefined || cluster === undefined) return []
+  const config = resolve(file.path)
+  const root = repositoryRoot(config) ?? realPath(resolve(process.env['GITHUB_WORKSPACE'] ?? ''))
+  const named = [...cluster.values.values()].flatMap(({ text }) => filesNamedBy(text))
+  const paths = [config, ...named.map((path) => resolve(config, '..', path.trim()))]
+  const { GITHUB_RUN_ATTEMPT: attempt, GITHUB_WORKFLOW_REF: ref = '' } = process.env
+  const workflow = Number(attempt) > 1 ? /\.\w+\/workflows\/[^/@]+(?=@)/.exec(ref) : null
+  const files = new Set([...paths.map((path) => relative(root, realPath(path))), ...(workflow ?? [])])
+  return [...files].filter((path) => !path.startsWith('../'))
+}
+
 /** Returns the inputs with the approved digest in `expect-plan`. Rejects if the approval is not verified. */
 export const withApprovedDigest = async (
   { ci, inputs, signal }: Run,
@@ -58,9 +105,12 @@ export const withApprovedDigest = async (
   const { desired } = inputs
   const subject = `${clusterNames(given)[0]} ${operationWord({ operation: desired.operation, mode: 'plan' })}`
   const { findApproval } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
-  const result = await findApproval(subject, accessFor(ci, given, signal))
+  const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal))
   const state = describeStateBeforeStep()
-  if ('unmet' in result) throw new Failure({ ...result.unmet, state, kinds: [PLAN_NOT_APPROVED] })
+  if ('unmet' in result) {
+    const next = [result.unmet.next, NEW_PULL_REQUEST].filter(Boolean).join('; otherwise, ')
+    throw new Failure({ ...result.unmet, state, next, kinds: [PLAN_NOT_APPROVED] })
+  }
   if ('unverified' in result) throw new Failure({ ...result.unverified, state })
   ci.info(`${result.reviewer} approved the plan in pull request #${result.pull}: ${result.digest}`)
   if (result.warning) ci.warning(result.warning)

@@ -144,7 +144,10 @@ test('on Gitea, neither the author, the last pusher nor a reader can approve a d
   await expect(approve('ada')).rejects.toThrow(/422.*your own pull/)
   await approve('bob')
   await approve('eve')
-  expectRefusal(await mergeAndDeploy(), '- bob pushed the last commit\n- eve has no write access')
+  expectRefusal(
+    await mergeAndDeploy(),
+    '- bob pushed the commit that they approved\n- eve has no write access',
+  )
 })
 
 test('on Gitea, an approval is stale after a push', async () => {

@@ -7,6 +7,7 @@ import { isOnlyMaintenance } from '../../health/rules/maintenance.js'
 import { looksSecret } from '../../inputs/looks-secret.js'
 import type { Source } from '../../inputs/source.js'
 import { CLUSTER_NAME } from '../../inputs/table.js'
+import { planKind } from '../../plan/plan-kind.js'
 import { codeBlock, layOut } from '../../report/markdown.js'
 import type { Outcome } from '../../report/outcome.js'
 import { renderOutputs } from '../../report/outputs.js'
@@ -68,14 +69,18 @@ export const notificationOf = (inputs: GivenInputs, outcome: Outcome): Notificat
   const { about } = target
   const { failure, planDigest } = outcome
   if (target.isComment) {
-    const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : ''
+    const digest = (failure === undefined && planDigest) || ''
+    // The job summary advises to run `deploy`, which a merge does here.
+    const isAppliedByMerge =
+      outcome.operation === 'plan' && digest !== '' && planKind(outcome.plan!) !== 'none'
+    const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : ''
     // Labels for control characters take space, so they must be in place before the plan is shortened.
     const shown = redactAll(
-      { ...outcome, operation: planWord(outcome) },
+      { ...outcome, operation: planWord(outcome), ...(isAppliedByMerge && { planDigest: undefined }) },
       { redact: visible, redactName: visible },
     )
     const markdown = hint + renderOutputs(shown)['plan-markdown']
-    return { kind: 'comment', ...about, digest: (failure === undefined && planDigest) || '', markdown }
+    return { kind: 'comment', ...about, digest, markdown }
   }
   if (failure === undefined) return { kind: 'issue', ...about }
   // Maintenance is no recovery either, so an open issue stays open.
@@ -90,6 +95,9 @@ export const isPlannedOutage = ({ verdict, cancelled }: Outcome): boolean =>
   verdict.findings.some(({ severity }) => severity === 'error') &&
   isOnlyMaintenance(verdict) &&
   hasQuorum(verdict)
+
+const howToApply = (digest: string): string =>
+  `**To apply this plan,** have someone who did not push this commit approve the pull request, and merge it. The plan's digest is \`${digest}\`.\n\n`
 
 const UNREADABLE_FILE =
   '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n'

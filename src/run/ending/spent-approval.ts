@@ -28,7 +28,7 @@ const planInstead = (operation: Operation, advised: AdvisedRun): AdvisedRun =>
     ? { ...advised, set: { ...advised.set, operation: operationWord({ operation, mode: 'plan' }) } }
     : advised
 
-const NEW_PULL_REQUEST =
+export const NEW_PULL_REQUEST =
   'open a pull request that edits the cluster file, wait for its plan comment, have a second person approve it, and merge it'
 
 /** Adds to the advice of a failure that the next run needs a new digest. */
