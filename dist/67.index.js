@@ -1327,4 +1327,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1bd7d770736ed917cb9e676815397c30c9507a7e9e36f7a773ca5063e1fe6ec1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '163a972bf13762e5cd21c286e453cf14fbb315fee99c399297d5fca6e76e82e2') throw new Error('etcd-deploy was updated during this run; run it again');

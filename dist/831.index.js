@@ -8787,11 +8787,24 @@ const ONE_CLUSTER = (0,rule/* clusterRule */.pR)({
 			? `this is cluster ${actual}, expected cluster ${expected}`
 			: `no endpoint reports the expected cluster ${expected}`;
 		const strays = strayMembers(ids, input);
-		return (0,rule/* clusterErrors */.mT)('cluster', [...split, ...(isWrong ? [wrong] : [])], {
+		const errors = (0,rule/* clusterErrors */.mT)('cluster', [...split, ...(isWrong ? [wrong] : [])], {
 			next: 'list the members of one cluster, and check expect-cluster-id',
 		}).map((error) => (strays.length === 0 ? error : { ...error, ...blameOnStrays(strays, input) }));
+		return [...errors, ...splitWithEqualIds(input)];
 	},
 });
+const splitWithEqualIds = ({ answers }) => {
+	const causes = (0,group_by/* groupBy */.$)(answers?.endpoints ?? [], (from) => (0,verdict/* whoAnswered */.Wi)(from)?.memberId ?? '').flatMap((endpoints) => disagreement(endpoints, 'are separate clusters with the same IDs, as they list one member differently', ownListEntry));
+	return (0,rule/* clusterErrors */.mT)('cluster', causes, {
+		next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
+		nextRun: null,
+	}).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }));
+};
+const ownListEntry = (from) => {
+	const listed = from.ownList?.ok ? from.ownList.value.members : [];
+	const entry = listed.find(({ id }) => id === (0,verdict/* whoAnswered */.Wi)(from)?.memberId);
+	return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`;
+};
 const strayMembers = (ids, { members, expected }) => {
 	const main = ids.find((id) => ids.filter((other) => other === id).length > ids.length / 2);
 	if (!main || ![main, ''].includes(expected.clusterId))
@@ -8826,9 +8839,9 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 			}
 			: []);
 		// Each cluster has its own leader and term.
-		if (clusterSplit(input).length > 0)
+		if (isSplit(input))
 			return leaderless;
-		const differ = (what, field) => disagreement(input, what, ({ status }) => (status.ok ? status.value[field] : undefined));
+		const differ = (what, field) => disagreement(answers.endpoints, what, ({ status }) => (status.ok ? status.value[field] : undefined));
 		const isUnlisted = state.leader !== '' && answers.members.ok && !state.members.some(({ id }) => id === state.leader);
 		const unlisted = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : [];
 		return [
@@ -8837,14 +8850,17 @@ const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 			...(0,rule/* clusterErrors */.mT)('term', differ('disagree on the raft term', 'raftTerm'), (0,advice/* diagnoseSlowness */.N3)()),
 		];
 	},
-	gaps: (_, { answers }) => (0,health_state/* withoutStatus */.Lh)(answers).map((whose) => ({
-		kind: 'leader',
-		text: `whether ${whose} agree on the leader and the raft term`,
-	})),
+	gaps: (_, input) => isSplit(input)
+		? [(0,rule/* ruleGap */.jr)({ kind: 'leader', subject: 'the leader' }, (0,signal/* expectedGap */.Jz)('they belong to different clusters'))]
+		: (0,health_state/* withoutStatus */.Lh)(input.answers).map((whose) => ({
+			kind: 'leader',
+			text: `whether ${whose} agree on the leader and the raft term`,
+		})),
 });
-const clusterSplit = (input) => disagreement(input, 'do not belong to one cluster', (from) => (0,verdict/* whoAnswered */.Wi)(from)?.clusterId);
-const disagreement = ({ answers }, what, valueOf) => {
-	const groups = (0,group_by/* groupBy */.$)((answers?.endpoints ?? []).filter(valueOf), (from) => valueOf(from) ?? '');
+const isSplit = (input) => clusterSplit(input).length > 0 || splitWithEqualIds(input).length > 0;
+const clusterSplit = ({ answers }) => disagreement(answers?.endpoints ?? [], 'do not belong to one cluster', (from) => (0,verdict/* whoAnswered */.Wi)(from)?.clusterId);
+const disagreement = (endpoints, what, valueOf) => {
+	const groups = (0,group_by/* groupBy */.$)(endpoints.filter(valueOf), (from) => valueOf(from) ?? '');
 	const sides = groups.map((group) => `${group.map(verdict/* describeEndpoint */.N2).join(', ')}: ${valueOf(group[0])}`);
 	return sides.length < 2 ? [] : [`the endpoints ${what} (${sides.join('; ')})`];
 };
@@ -9619,7 +9635,7 @@ const SAME_DATA = (0,rule/* clusterRule */.pR)({
 	gaps: ({ matching }, input) => (matching ? reasonsForPartialComparison(matching, input) : []).map((reason) => (0,rule/* ruleGap */.jr)(DATA, (0,signal/* expectedGap */.Jz)(reason))),
 });
 const reasonsForPartialComparison = (matching, { state, from }) => {
-	const hashed = state.endpoints.filter(({ name, endpoint }) => matching.includes(name || endpoint));
+	const hashed = state.endpoints.filter(({ name, endpoint }) => matching.includes(name) || matching.includes(endpoint));
 	const others = state.members
 		.filter(({ id, isLearner }) => !isLearner && !hashed.some(({ memberId }) => memberId === id))
 		.map(({ name, id }) => name || id);
@@ -20219,6 +20235,7 @@ const entriesOfMap = (map, lineAbove, depth, walk) => {
 /* harmony export */   RX: function() { return /* binding */ NEWEST; },
 /* harmony export */   XQ: function() { return /* binding */ STATUS; },
 /* harmony export */   _P: function() { return /* binding */ runAndParse; },
+/* harmony export */   cJ: function() { return /* binding */ COMMIT; },
 /* harmony export */   kH: function() { return /* binding */ MEMBERS; },
 /* harmony export */   z6: function() { return /* binding */ probeRootAccess; }
 /* harmony export */ });
@@ -20238,7 +20255,7 @@ const HASH_TIMEOUT_MS = 30_000;
 const HEALTH = {
 	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHealth */ .ck,
 	read: _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .healthAnswer */ .FY,
-	call: (client, timeoutMs) => client.health(timeoutMs),
+	call: (client, timeoutMs) => client.health?.(timeoutMs),
 };
 const STATUS = {
 	command: _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointStatus */ .WR,
@@ -20255,6 +20272,7 @@ const ALARMS = {
 	read: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .parseAlarmList */ .Bc),
 	call: async (client, timeoutMs) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .alarmEntries */ .sw)(await client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS_RPC */ .XE, timeoutMs)),
 };
+const COMMIT = { ...ALARMS, read: (result) => (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .toAnswer */ .Gl)(result, String) };
 const NEWEST = '0';
 const hashAt = (revision) => ({
 	command: (access) => (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)({ ...access, commandTimeoutMs: HASH_TIMEOUT_MS }, revision),
@@ -20264,8 +20282,9 @@ const hashAt = (revision) => ({
 const askEndpoint = async ({ run, access, client }, { command, read, call }) => {
 	const { endpoint, commandTimeoutMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .COMMAND_TIMEOUT_MS */ .Pg } = access;
 	try {
-		if (client)
-			return { ok: true, value: await call(client, commandTimeoutMs, endpoint) };
+		const reply = client && call(client, commandTimeoutMs, endpoint);
+		if (reply)
+			return { ok: true, value: await reply };
 	}
 	catch (error) {
 		if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_5__/* .RpcError */ .Q)
@@ -20326,7 +20345,8 @@ const HASH_TRIES = 5;
 const HASH_PROOFS = 3;
 const TOO_LARGE = `a database is larger than ${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .HASHED_BYTES */ .gz / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_1__/* .shell */ .vf) `etcdctl endpoint hashkv --cluster`}`;
 const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
-	const voters = distinctMembers(members.filter(({ status }) => !status.isLearner));
+	// Equal member IDs do not show that two endpoints lead to one member, so each endpoint is compared.
+	const voters = members.filter(({ status }) => !status.isLearner);
 	if (voters.length < 2)
 		return { unknown: 'fewer than two voters answer at the checked URLs' };
 	if (new Set(voters.map(({ status }) => status.clusterId)).size > 1)
@@ -20422,7 +20442,6 @@ const memberHashes = (voters, answers) => voters.flatMap(({ name, status }, inde
 	return [{ name, version: status.version, hash, compactRevision }];
 });
 const toSample = ({ name, status }) => ({ name, status });
-const distinctMembers = (members) => members.filter(({ status }, index) => members.findIndex((other) => other.status.memberId === status.memberId) === index);
 const observedComparison = ({ cluster, silent = [] }) => {
 	if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined)
 		return undefined;
@@ -21270,8 +21289,10 @@ const probeHealth = async (probe, attempt = 0) => {
 	const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt));
 	const row = async ({ endpoint, name, own }, index) => {
 		const check = await checks[index];
-		const { health, runner } = check;
+		const { runner } = check;
 		const status = await askIfReached(check, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ);
+		const mayLackWriteTest = probe.mayHaveOldEtcdctl || (status.ok && status.value.version.startsWith('3.4.'));
+		const health = mayLackWriteTest ? await withWriteTested(check) : check.health;
 		const isDenied = !status.ok && (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(status.reason)?.cause === 'no-role';
 		const identity = isDenied && probe.mayLackRights && (await askIfReached(check, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH));
 		return {
@@ -21289,8 +21310,22 @@ const probeHealth = async (probe, attempt = 0) => {
 	const inStatuses = alarmsFromStatuses(rows);
 	const denying = (await checked).find((_, index) => rows[index].identity?.ok);
 	const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
-	return { endpoints: rows, members, alarms };
+	return { endpoints: await withOwnLists(rows, await checked), members, alarms };
 };
+const withWriteTested = async ({ health, route }) => {
+	if (!health.ok || !health.value.healthy)
+		return health;
+	const commit = await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ);
+	if (commit.ok)
+		return health;
+	const error = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(commit.reason) ? commit.reason : _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .NO_ALARM_LIST */ .Ny;
+	return { ok: true, value: { ...health.value, healthy: false, error } };
+};
+const withOwnLists = (rows, checks) => Promise.all(rows.map(async (row, index) => {
+	const id = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .whoAnswered */ .Wi)(row)?.memberId;
+	const isShared = id && rows.some((other) => other !== row && (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .whoAnswered */ .Wi)(other)?.memberId === id);
+	return isShared ? { ...row, ownList: await askIfReached(checks[index], _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH) } : row;
+}));
 const routeVia = ({ from, commandTimeoutMs }, { endpoint, client }, runner) => ({ run: from[runner], access: { endpoint, commandTimeoutMs }, client });
 const SECOND_HOST_MS = 2000;
 const checkEndpoint = async (probe, target, attempt) => {
@@ -21340,7 +21375,7 @@ const withFirewallNamed = (entry, ownReason) => {
 const withReadsAhead = ({ prefetch, ...probe }, recent) => ({
 	...probe,
 	from: probe.from.map((run, index) => {
-		const [, ...reads] = commandsIfHealthy(probe, index);
+		const [, ...reads] = commandsIfHealthy({ ...probe, mayHaveOldEtcdctl: false }, index);
 		const ahead = new Map(reads.map(({ argv, timeoutMs }) => [
 			argv.join('\0'),
 			recent?.(argv) ?? run(argv, timeoutMs).catch(() => undefined),
@@ -21348,17 +21383,19 @@ const withReadsAhead = ({ prefetch, ...probe }, recent) => ({
 		return async (argv, timeoutMs) => (await ahead.get(argv.join('\0'))) ?? run(argv, timeoutMs);
 	}),
 });
-const commandsIfHealthy = ({ endpoints, commandTimeoutMs }, runner) => {
+const commandsIfHealthy = ({ endpoints, commandTimeoutMs, mayHaveOldEtcdctl }, runner) => {
 	const target = endpoints.find(({ own }) => own === runner);
 	if (target === undefined)
 		return [];
-	const questions = target === endpoints[0] ? [_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH] : [_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ];
+	const reads = target === endpoints[0] ? [_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH] : [_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .STATUS */ .XQ];
+	const questions = mayHaveOldEtcdctl ? [...reads, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .COMMIT */ .cJ] : reads;
 	return questions.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }));
 };
-const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpoint, name, health, status }) => {
+const comparableMembers = ({ endpoints, members }) => endpoints.flatMap(({ endpoint, name, health, status, ownList }) => {
 	if (!status.ok || !isHealthy(health))
 		return [];
-	const listed = members.ok ? members.value.members : [];
+	// Endpoints with one member ID would get one name.
+	const listed = members.ok && !ownList ? members.value.members : [];
 	const known = name || listed.find(({ id }) => id === status.value.memberId)?.name;
 	return [{ name: known || endpoint, status: status.value }];
 });
@@ -22035,20 +22072,18 @@ const tokenClient = (endpoint, tls, login) => {
 			session.destroy();
 		}
 	};
-	return {
-		call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)),
-		health: async (timeoutMs) => {
-			try {
-				return await whileLoggedIn(timeoutMs, (send) => checkReadAndAlarms(endpoint, send));
-			}
-			catch (error) {
-				if (!(error instanceof RpcError))
-					throw error;
-				const { message, failedAt } = error;
-				return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt };
-			}
-		},
+	const health = async (timeoutMs) => {
+		try {
+			return await whileLoggedIn(timeoutMs, (send) => checkReadAndAlarms(endpoint, send));
+		}
+		catch (error) {
+			if (!(error instanceof RpcError))
+				throw error;
+			const { message, failedAt } = error;
+			return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt };
+		}
 	};
+	return { call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)), ...(login && { health }) };
 };
 const refusalCauseOf = (error) => error instanceof RpcError ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationRefusal */ .dz)(error.message)?.cause : undefined;
 const checkReadAndAlarms = async (endpoint, send) => {
@@ -22066,7 +22101,10 @@ const checkReadAndAlarms = async (endpoint, send) => {
 	});
 	return { ...value, healthy: error === '', error };
 };
-const requestToken = async (session, { user, password }, timeoutMs) => {
+const requestToken = async (session, login, timeoutMs) => {
+	if (login === undefined)
+		return '';
+	const { user, password } = login;
 	try {
 		return (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_5__/* .asString */ .oJ)((await sendRpc(session, (0,_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticateRpc */ .Zt)(user, password()), '', timeoutMs))['token']);
 	}
@@ -33546,6 +33584,7 @@ const probeFromHosts = ({ inputs: { desired } }, sites) => {
 			return { name, endpoint: clientUrl, ...(own >= 0 && { own }) };
 		}),
 		from: able.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
+		mayHaveOldEtcdctl: able.some(({ discovery }) => discovery !== undefined),
 		prefetch: (runner, commands) => (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .prefetchingEtcdctl */ .R4)(able[runner], commands),
 	};
 };
@@ -35022,7 +35061,7 @@ const endpointCollector = (run, { etcdctl, clients, served }) => {
 			? { ok: true, value }
 			: { ok: false, reason: 'the TLS handshake failed' },
 	});
-	const collector = (0,client_collector/* clientCollector */.f)(run, { endpoints, from: [etcdctl], mayLackRights: true }, {
+	const collector = (0,client_collector/* clientCollector */.f)(run, { endpoints, from: [etcdctl], mayLackRights: true, mayHaveOldEtcdctl: true }, {
 		details: async () => ({ members: (await served).map(signalsOf) }),
 	});
 	return {
@@ -35888,7 +35927,7 @@ const withRunnerTools = async (run, work) => {
 			ca,
 		})));
 		const user = (0,etcd_login/* etcdLoginOf */.l)(run.inputs);
-		const clients = new Map(user && desired.endpoints.map((url) => [url, (0,token_client/* tokenClient */.P)(url, client, user)]));
+		const clients = new Map(desired.endpoints.map((url) => [url, (0,token_client/* tokenClient */.P)(url, client, user)]));
 		return await (0,files/* withSecretFile */.NN)(secrets.clientKey, run.place.tempDir, (keyFile) => {
 			const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile };
 			const etcdctlAs = (login) => ([, ...words], timeoutMs) => runEtcdctlHere((0,as_member/* withClientFiles */.rv)([program, ...words], files), timeoutMs, login);
@@ -41115,4 +41154,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1bd7d770736ed917cb9e676815397c30c9507a7e9e36f7a773ca5063e1fe6ec1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '163a972bf13762e5cd21c286e453cf14fbb315fee99c399297d5fca6e76e82e2') throw new Error('etcd-deploy was updated during this run; run it again');

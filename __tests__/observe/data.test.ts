@@ -159,9 +159,9 @@ describe("the comparison of the members' data", () => {
       'they belong to different clusters',
     ],
     [
-      'does not compare one member behind two endpoints with itself',
-      [{ hashes: ['9'] }, { statuses: [{ memberId: 'a1' }] }],
-      ALONE,
+      'finds no difference for one member behind two endpoints',
+      [{}, { statuses: [{ memberId: 'a1' }], hashes: [{ hash: '7', memberId: 'a1' }] }],
+      undefined,
     ],
     [
       'ignores a hash that a different member returned',

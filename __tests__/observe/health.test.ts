@@ -59,7 +59,8 @@ const reply = (call: string, url: string, healthy: boolean): EtcdctlResult => {
   }
   if (!healthy) return { ...deadline, stdout: '' }
   if (call === 'endpoint status') {
-    const status = { header: { cluster_id: 1, member_id: 2 }, version: '3.5.16', leader: 2 }
+    const header = { cluster_id: 1, member_id: 2 + URLS.indexOf(url) }
+    const status = { header, version: '3.5.16', leader: 2 }
     return { code: 0, stdout: JSON.stringify([{ Endpoint: url, Status: status }]), stderr: '' }
   }
   if (call === 'member list') {

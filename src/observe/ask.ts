@@ -39,7 +39,8 @@ import { RpcError, type TokenClient } from './token-client.js'
 export interface Question<T> {
   readonly command: (access: EtcdctlAccess) => EtcdctlCommand
   readonly read: (result: EtcdctlResult, endpoint: string) => Answer<T>
-  readonly call: (client: TokenClient, timeoutMs: number, endpoint: string) => Promise<T>
+  /** Returns undefined if the client leaves this query to etcdctl. */
+  readonly call: (client: TokenClient, timeoutMs: number, endpoint: string) => Promise<T> | undefined
 }
 
 /** Time limit for HashKV. Routinely hashed databases take under a second, but a busy host may need more. */
@@ -48,7 +49,7 @@ const HASH_TIMEOUT_MS = 30_000
 export const HEALTH: Question<HealthEntry> = {
   command: endpointHealth,
   read: healthAnswer,
-  call: (client, timeoutMs) => client.health(timeoutMs),
+  call: (client, timeoutMs) => client.health?.(timeoutMs),
 }
 
 export const STATUS: Question<StatusEntry> = {
@@ -69,6 +70,9 @@ export const ALARMS: Question<readonly AlarmEntry[]> = {
   read: (result) => toAnswer(result, parseAlarmList),
   call: async (client, timeoutMs) => alarmEntries(await client.call(ALARMS_RPC, timeoutMs)),
 }
+
+/** Tests a write without changing a key: etcd commits the request for its alarms to the raft log. */
+export const COMMIT: Question<unknown> = { ...ALARMS, read: (result) => toAnswer(result, String) }
 
 /** The revision argument that means "the member's newest revision" to etcd. */
 export const NEWEST = '0'
@@ -96,7 +100,8 @@ export const askEndpoint = async <T>(
 ): Promise<Answer<T>> => {
   const { endpoint, commandTimeoutMs = COMMAND_TIMEOUT_MS } = access
   try {
-    if (client) return { ok: true, value: await call(client, commandTimeoutMs, endpoint) }
+    const reply = client && call(client, commandTimeoutMs, endpoint)
+    if (reply) return { ok: true, value: await reply }
   } catch (error) {
     if (error instanceof RpcError) return { ok: false, reason: error.message }
     // etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.

@@ -63,7 +63,8 @@ export const compareData = async (
   queries: DataQueries,
   pauseMs = PAUSE_MS,
 ): Promise<DataCompared> => {
-  const voters = distinctMembers(members.filter(({ status }) => !status.isLearner))
+  // Equal member IDs do not show that two endpoints lead to one member, so each endpoint is compared.
+  const voters = members.filter(({ status }) => !status.isLearner)
   if (voters.length < 2) return { unknown: 'fewer than two voters answer at the checked URLs' }
   if (new Set(voters.map(({ status }) => status.clusterId)).size > 1)
     return { unknown: 'they belong to different clusters' }
@@ -202,12 +203,6 @@ const memberHashes = (
   })
 
 const toSample = ({ name, status }: DataMember): DataSample => ({ name, status })
-
-/** A member may answer at several endpoints. */
-const distinctMembers = (members: readonly DataMember[]): readonly DataMember[] =>
-  members.filter(
-    ({ status }, index) => members.findIndex((other) => other.status.memberId === status.memberId) === index,
-  )
 
 /**
  * Returns the result of comparing the members' data during an observation, or undefined if the comparison did

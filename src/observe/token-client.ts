@@ -1,7 +1,8 @@
 /**
  * A gRPC client that logs in once and keeps its token. etcdctl logs in for every command, twice for some, and
- * each login costs the member a bcrypt comparison and a raft entry. The JSON gateway is no alternative: it
- * can be disabled, and it rejects client certificates that have a common name.
+ * each login costs the member a bcrypt comparison and a raft entry. An etcdctl that is older than the member
+ * also drops the fields that it does not know. The JSON gateway is no alternative: it can be disabled, and it
+ * rejects client certificates that have a common name.
  */
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from 'node:http2'
 import { connect as connectTcp, isIP } from 'node:net'
@@ -31,14 +32,17 @@ export class RpcError extends Error {
 
 /** Each call opens a new connection. `timeoutMs` applies to the connection, the login and each request. */
 export interface TokenClient {
-  /** Makes the requests of `etcdctl endpoint health`. */
-  health(timeoutMs: number): Promise<HealthEntry>
+  /**
+   * Makes the requests of `etcdctl endpoint health`. Absent without a login, because etcdctl shows best why
+   * etcd's own client cannot connect.
+   */
+  health?(timeoutMs: number): Promise<HealthEntry>
   call(rpc: Rpc, timeoutMs: number): Promise<Fields>
 }
 
 type Send = (rpc: Rpc) => Promise<Fields>
 
-export const tokenClient = (endpoint: string, tls: SecureContextOptions, login: EtcdLogin): TokenClient => {
+export const tokenClient = (endpoint: string, tls: SecureContextOptions, login?: EtcdLogin): TokenClient => {
   let token: Promise<string> | undefined
   const whileLoggedIn = async <T>(timeoutMs: number, work: (send: Send) => Promise<T>): Promise<T> => {
     const session = await openHttp2(endpoint, tls, timeoutMs)
@@ -61,18 +65,16 @@ export const tokenClient = (endpoint: string, tls: SecureContextOptions, login: 
       session.destroy()
     }
   }
-  return {
-    call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)),
-    health: async (timeoutMs) => {
-      try {
-        return await whileLoggedIn(timeoutMs, (send) => checkReadAndAlarms(endpoint, send))
-      } catch (error) {
-        if (!(error instanceof RpcError)) throw error
-        const { message, failedAt } = error
-        return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt }
-      }
-    },
+  const health = async (timeoutMs: number): Promise<HealthEntry> => {
+    try {
+      return await whileLoggedIn(timeoutMs, (send) => checkReadAndAlarms(endpoint, send))
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error
+      const { message, failedAt } = error
+      return { endpoint, healthy: false, took: '', tookMs: undefined, error: message, cause: '', failedAt }
+    }
   }
+  return { call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)), ...(login && { health }) }
 }
 
 const refusalCauseOf = (error: unknown): string | undefined =>
@@ -96,12 +98,14 @@ const checkReadAndAlarms = async (endpoint: string, send: Send): Promise<HealthE
   return { ...value, healthy: error === '', error }
 }
 
-/** Returns an empty token if authentication is disabled (client/v3/client.go, getToken). */
+/** Returns an empty token without a login, or if authentication is disabled (client/v3/client.go, getToken). */
 const requestToken = async (
   session: ClientHttp2Session,
-  { user, password }: EtcdLogin,
+  login: EtcdLogin | undefined,
   timeoutMs: number,
 ): Promise<string> => {
+  if (login === undefined) return ''
+  const { user, password } = login
   try {
     return asString((await sendRpc(session, authenticateRpc(user, password()), '', timeoutMs))['token'])
   } catch (error) {

@@ -33,7 +33,7 @@ export interface RunnerTools {
   readonly etcdctlAs: (login: EtcdLogin) => RunEtcdctl
   /** Likewise, with a user's words and the streams of this process. Returns the exit status. */
   readonly attach: (words: readonly string[]) => Promise<number>
-  /** A client for each endpoint that logs in only once. Empty without `etcd-password`. */
+  /** A client for each endpoint, whose answers do not depend on the release of etcdctl. */
   readonly clients: ReadonlyMap<string, TokenClient>
   /** A private temporary directory, which is removed after the work. */
   readonly folder: string
@@ -65,7 +65,7 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
       })),
     )
     const user = etcdLoginOf(run.inputs)
-    const clients = new Map(user && desired.endpoints.map((url) => [url, tokenClient(url, client, user)]))
+    const clients = new Map(desired.endpoints.map((url) => [url, tokenClient(url, client, user)]))
     return await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctlAs =

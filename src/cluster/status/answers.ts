@@ -119,6 +119,8 @@ export interface EndpointAnswers {
    * to a user with few permissions, and is absent otherwise.
    */
   readonly identity?: Answer<MemberListReply>
+  /** This endpoint's own member list. Set only if another endpoint reports the same member ID. */
+  readonly ownList?: Answer<MemberListReply>
   /** The index of the etcdctl runner that got these answers, if it is not the one on the member's host. */
   readonly askedBy?: number
 }

@@ -3,8 +3,15 @@ import type { EndpointAnswers } from '../../cluster/status/answers.js'
 import { runOf } from '../../failure.js'
 import { adviceOnNoLeader, diagnoseSlowness } from '../advice.js'
 import { type HealthFinding, memberCause } from '../finding.js'
-import { clusterErrors, clusterRule, gapIfSilent, NOT_AT_METRICS_PORT, type RuleInput } from '../rule.js'
-import { knownSignal } from '../signal.js'
+import {
+  clusterErrors,
+  clusterRule,
+  gapIfSilent,
+  NOT_AT_METRICS_PORT,
+  ruleGap,
+  type RuleInput,
+} from '../rule.js'
+import { expectedGap, knownSignal } from '../signal.js'
 import { withoutStatus } from '../state.js'
 import { type ReportedState, describeEndpoint, whoAnswered } from '../verdict.js'
 
@@ -26,11 +33,34 @@ export const ONE_CLUSTER = clusterRule({
       ? `this is cluster ${actual}, expected cluster ${expected}`
       : `no endpoint reports the expected cluster ${expected}`
     const strays = strayMembers(ids, input)
-    return clusterErrors('cluster', [...split, ...(isWrong ? [wrong] : [])], {
+    const errors = clusterErrors('cluster', [...split, ...(isWrong ? [wrong] : [])], {
       next: 'list the members of one cluster, and check expect-cluster-id',
     }).map((error) => (strays.length === 0 ? error : { ...error, ...blameOnStrays(strays, input) }))
+    return [...errors, ...splitWithEqualIds(input)]
   },
 })
+
+/** One member that answers at several endpoints has the same name and client URLs in each of their lists. */
+const splitWithEqualIds = ({ answers }: RuleInput): readonly HealthFinding[] => {
+  const causes = groupBy(answers?.endpoints ?? [], (from) => whoAnswered(from)?.memberId ?? '').flatMap(
+    (endpoints) =>
+      disagreement(
+        endpoints,
+        'are separate clusters with the same IDs, as they list one member differently',
+        ownListEntry,
+      ),
+  )
+  return clusterErrors('cluster', causes, {
+    next: 'each of them was bootstrapped on its own, so take a snapshot of each (etcdctl snapshot save) and decide which data to keep; then stop the others, move their data directories aside, and add them as new members',
+    nextRun: null,
+  }).map((error) => ({ ...error, explains: { kinds: ['members', 'peer-link'], members: [] } }))
+}
+
+const ownListEntry = (from: EndpointAnswers): string | undefined => {
+  const listed = from.ownList?.ok ? from.ownList.value.members : []
+  const entry = listed.find(({ id }) => id === whoAnswered(from)?.memberId)
+  return entry && `${entry.name} at ${entry.clientUrls.join(', ')}`
+}
 
 /** Returns the members outside the cluster of the majority, unless `expect-cluster-id` names another one. */
 const strayMembers = (
@@ -73,9 +103,9 @@ export const ONE_LEADER = clusterRule({
         : [],
     )
     // Each cluster has its own leader and term.
-    if (clusterSplit(input).length > 0) return leaderless
+    if (isSplit(input)) return leaderless
     const differ = (what: string, field: 'leader' | 'raftTerm'): readonly string[] =>
-      disagreement(input, what, ({ status }) => (status.ok ? status.value[field] : undefined))
+      disagreement(answers.endpoints, what, ({ status }) => (status.ok ? status.value[field] : undefined))
     const isUnlisted =
       state.leader !== '' && answers.members.ok && !state.members.some(({ id }) => id === state.leader)
     const unlisted = isUnlisted ? [`the leader ${state.leader} is not in the member list`] : []
@@ -89,22 +119,31 @@ export const ONE_LEADER = clusterRule({
       ...clusterErrors('term', differ('disagree on the raft term', 'raftTerm'), diagnoseSlowness()),
     ]
   },
-  gaps: (_, { answers }) =>
-    withoutStatus(answers).map((whose) => ({
-      kind: 'leader',
-      text: `whether ${whose} agree on the leader and the raft term`,
-    })),
+  gaps: (_, input) =>
+    isSplit(input)
+      ? [ruleGap({ kind: 'leader', subject: 'the leader' }, expectedGap('they belong to different clusters'))]
+      : withoutStatus(input.answers).map((whose) => ({
+          kind: 'leader',
+          text: `whether ${whose} agree on the leader and the raft term`,
+        })),
 })
 
-const clusterSplit = (input: RuleInput): readonly string[] =>
-  disagreement(input, 'do not belong to one cluster', (from) => whoAnswered(from)?.clusterId)
+const isSplit = (input: RuleInput): boolean =>
+  clusterSplit(input).length > 0 || splitWithEqualIds(input).length > 0
+
+const clusterSplit = ({ answers }: RuleInput): readonly string[] =>
+  disagreement(
+    answers?.endpoints ?? [],
+    'do not belong to one cluster',
+    (from) => whoAnswered(from)?.clusterId,
+  )
 
 const disagreement = (
-  { answers }: RuleInput,
+  endpoints: readonly EndpointAnswers[],
   what: string,
   valueOf: (from: EndpointAnswers) => string | undefined,
 ): readonly string[] => {
-  const groups = groupBy((answers?.endpoints ?? []).filter(valueOf), (from) => valueOf(from) ?? '')
+  const groups = groupBy(endpoints.filter(valueOf), (from) => valueOf(from) ?? '')
   const sides = groups.map((group) => `${group.map(describeEndpoint).join(', ')}: ${valueOf(group[0])}`)
   return sides.length < 2 ? [] : [`the endpoints ${what} (${sides.join('; ')})`]
 }

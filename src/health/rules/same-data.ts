@@ -36,7 +36,9 @@ const reasonsForPartialComparison = (
   matching: readonly string[],
   { state, from }: RuleInput,
 ): readonly string[] => {
-  const hashed = state.endpoints.filter(({ name, endpoint }) => matching.includes(name || endpoint))
+  const hashed = state.endpoints.filter(
+    ({ name, endpoint }) => matching.includes(name) || matching.includes(endpoint),
+  )
   const others = state.members
     .filter(({ id, isLearner }) => !isLearner && !hashed.some(({ memberId }) => memberId === id))
     .map(({ name, id }) => name || id)

@@ -6,13 +6,15 @@ import {
   type ClusterAnswers,
   type EndpointAnswers,
   type HealthEntry,
+  NO_ALARM_LIST,
 } from '../../cluster/status/answers.js'
 import type { EtcdctlCommand, RunEtcdctl } from '../../etcd/api/etcdctl.js'
-import { type EndpointHealth, type HealthVerdict, problemTexts } from '../../health/verdict.js'
+import { type EndpointHealth, type HealthVerdict, problemTexts, whoAnswered } from '../../health/verdict.js'
 import { pause, untilAborted } from '../../time/abort.js'
 import {
   ALARMS,
   askEndpoint,
+  COMMIT,
   type EndpointRoute,
   hashAt,
   HEALTH,
@@ -47,6 +49,8 @@ export interface HealthProbe {
   readonly commandTimeoutMs?: number | undefined
   /** True if etcd may deny the status. The member list and the alarm list then tell what they can. */
   readonly mayLackRights?: boolean
+  /** True if etcdctl need not be of the member's release. */
+  readonly mayHaveOldEtcdctl?: boolean
 }
 
 /**
@@ -61,8 +65,10 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
   const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt))
   const row = async ({ endpoint, name, own }: ProbedEndpoint, index: number): Promise<EndpointAnswers> => {
     const check = await checks[index]!
-    const { health, runner } = check
+    const { runner } = check
     const status = await askIfReached(check, STATUS)
+    const mayLackWriteTest = probe.mayHaveOldEtcdctl || (status.ok && status.value.version.startsWith('3.4.'))
+    const health = mayLackWriteTest ? await withWriteTested(check) : check.health
     const isDenied = !status.ok && authenticationRefusal(status.reason)?.cause === 'no-role'
     const identity = isDenied && probe.mayLackRights && (await askIfReached(check, MEMBERS))
     return {
@@ -85,8 +91,34 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
   const inStatuses = alarmsFromStatuses(rows)
   const denying = (await checked).find((_, index) => rows[index]!.identity?.ok)
   const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, ALARMS)
-  return { endpoints: rows, members, alarms }
+  return { endpoints: await withOwnLists(rows, await checked), members, alarms }
 }
+
+/** `endpoint health` commits a request only since etcdctl 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */
+const withWriteTested = async ({ health, route }: EndpointCheck): Promise<Answer<HealthEntry>> => {
+  if (!health.ok || !health.value.healthy) return health
+  const commit = await askEndpoint(route, COMMIT)
+  if (commit.ok) return health
+  const error = authenticationRefusal(commit.reason) ? commit.reason : NO_ALARM_LIST
+  return { ok: true, value: { ...health.value, healthy: false, error } }
+}
+
+/**
+ * Asks the endpoints that share a member ID for their own member lists. etcd derives its IDs from the peer
+ * URLs and the token, so separate clusters have the same ones if they were started with the defaults
+ * (server/etcdserver/api/membership/member.go).
+ */
+const withOwnLists = (
+  rows: readonly EndpointAnswers[],
+  checks: readonly EndpointCheck[],
+): Promise<readonly EndpointAnswers[]> =>
+  Promise.all(
+    rows.map(async (row, index) => {
+      const id = whoAnswered(row)?.memberId
+      const isShared = id && rows.some((other) => other !== row && whoAnswered(other)?.memberId === id)
+      return isShared ? { ...row, ownList: await askIfReached(checks[index]!, MEMBERS) } : row
+    }),
+  )
 
 interface EndpointCheck {
   readonly health: Answer<HealthEntry>
@@ -166,13 +198,13 @@ const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): A
 
 /**
  * Starts the queries for status and member list now, and returns a copy of `probe` that uses their answers,
- * for one health check. `endpoint health` is not started early, because it lists the alarms, which adds an
+ * for one health check. `endpoint health` and the write test are not started early, because each adds an
  * entry to the raft log. What `recent` has is not asked again.
  */
 export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe, recent?: RecentReads): HealthProbe => ({
   ...probe,
   from: probe.from.map((run, index) => {
-    const [, ...reads] = commandsIfHealthy(probe, index)
+    const [, ...reads] = commandsIfHealthy({ ...probe, mayHaveOldEtcdctl: false }, index)
     const ahead = new Map(
       reads.map(({ argv, timeoutMs }) => [
         argv.join('\0'),
@@ -185,15 +217,16 @@ export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe, recent?: Rec
 
 /**
  * Returns the etcdctl commands of one runner in a health check in which every endpoint is healthy, in order:
- * health, status and, for the first endpoint, the member list.
+ * health, status, the member list for the first endpoint, and the write test that etcdctl may lack.
  */
 const commandsIfHealthy = (
-  { endpoints, commandTimeoutMs }: HealthProbe,
+  { endpoints, commandTimeoutMs, mayHaveOldEtcdctl }: HealthProbe,
   runner: number,
 ): readonly EtcdctlCommand[] => {
   const target = endpoints.find(({ own }) => own === runner)
   if (target === undefined) return []
-  const questions = target === endpoints[0] ? [HEALTH, STATUS, MEMBERS] : [HEALTH, STATUS]
+  const reads = target === endpoints[0] ? [HEALTH, STATUS, MEMBERS] : [HEALTH, STATUS]
+  const questions = mayHaveOldEtcdctl ? [...reads, COMMIT] : reads
   return questions.map(({ command }) => command({ endpoint: target.endpoint, commandTimeoutMs }))
 }
 
@@ -202,9 +235,10 @@ const commandsIfHealthy = (
  * its data after it has served a linearizable read.
  */
 export const comparableMembers = ({ endpoints, members }: ClusterAnswers): readonly DataMember[] =>
-  endpoints.flatMap(({ endpoint, name, health, status }) => {
+  endpoints.flatMap(({ endpoint, name, health, status, ownList }) => {
     if (!status.ok || !isHealthy(health)) return []
-    const listed = members.ok ? members.value.members : []
+    // Endpoints with one member ID would get one name.
+    const listed = members.ok && !ownList ? members.value.members : []
     const known = name || listed.find(({ id }) => id === status.value.memberId)?.name
     return [{ name: known || endpoint, status: status.value }]
   })

@@ -19,6 +19,7 @@ export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Sit
       return { name, endpoint: clientUrl, ...(own >= 0 && { own }) }
     }),
     from: able.map(etcdctlOn),
+    mayHaveOldEtcdctl: able.some(({ discovery }) => discovery !== undefined),
     prefetch: (runner, commands) => prefetchingEtcdctl(able[runner]!, commands),
   }
 }
