@@ -13001,4 +13001,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '163a972bf13762e5cd21c286e453cf14fbb315fee99c399297d5fca6e76e82e2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bbf80df2c7feeace7fbc9ee319e2a9d5b3de9ff82310c73deaa44aff1f412204') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -218,7 +218,10 @@ const intoFlow = (text, map, addition) => {
 	return `${text.slice(0, at)}${last ? ', ' : ''}${JSON.stringify(addition).slice(1, -1)}${text.slice(at)}`;
 };
 
+// EXTERNAL MODULE: ./src/advised-command.ts
+var advised_command = __webpack_require__(81367);
 ;// CONCATENATED MODULE: ./src/init/workflow-steps.ts
+
 const PROPOSED = 'proposed';
 const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
   id: merge
@@ -231,14 +234,10 @@ const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
     git worktree add --force --detach ${PROPOSED}
     git -C ${PROPOSED} -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \\
       merge --no-commit --no-ff "$HEAD_SHA"`;
-const REFUSE_RERUN_STEP = `- name: Refuse a re-run
-  if: github.run_attempt != 1
-  run: |
-    echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
-    exit 1`;
+const mergeAndCompareStep = (paths) => `${MERGE_STEP}
+    ${(0,advised_command/* shell */.vf) `git -C ${PROPOSED} diff --cached --quiet -- ${paths}`} || echo changed=true >>"$GITHUB_OUTPUT"`;
 const heartbeatStep = (secret) => `- run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-  env:
-    URL: \${{ secrets.${secret} }}`;
+  env: { URL: '\${{ secrets.${secret} }}' }`;
 
 ;// CONCATENATED MODULE: ./src/init/workflows.ts
 
@@ -248,6 +247,8 @@ const heartbeatStep = (secret) => `- run: test -z "$URL" || curl -fsS --max-time
 
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1';
 const TOKEN = { 'github-token': '${{ github.token }}' };
+const LATEST_COMMIT = 'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run';
+const ON_DEFAULT_BRANCH = 'github.ref_name == github.event.repository.default_branch';
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.';
 const readOnlyEnvironment = (environment) => `${environment}-read`;
 const inCapitals = (name) => name.toUpperCase().replace(/[.-]/g, '_');
@@ -282,12 +283,10 @@ const environmentLines = ({ environment, server }, { id }) => {
 const renderJob = (settings, all, spec) => {
 	const { cluster, runsOn, uses } = settings;
 	const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec;
-	const config = fromRoot(settings, settings.configPath);
 	const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks');
 	const inputs = {
 		operation: id,
 		cluster,
-		...(config !== clusters_file/* CLUSTERS_FILE */.ZW && { config }),
 		...spec.inputs,
 		// Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
 		...Object.fromEntries(clusters_file/* RUN_BESIDE_SECRETS */.$C.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
@@ -312,7 +311,7 @@ const renderJob = (settings, all, spec) => {
 		...after,
 	];
 	const body = [
-		`name: ${id}`,
+		`name: ${spec.name ?? id}`,
 		...lines,
 		`runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
 		`timeout-minutes: ${minutes}`,
@@ -325,87 +324,128 @@ const renderJob = (settings, all, spec) => {
 	return [`${id}:`, ...indented(body)].join('\n');
 };
 const fromRoot = ({ root }, path) => (0,external_node_path_.relative)(root, path).replaceAll('\\', '/');
+const withIssue = (settings, job) => {
+	const path = fromRoot(settings, settings.configPath).replaceAll("'", "''");
+	const config = `\${{ job.status == 'success' && '${path}' || 'an-earlier-step-failed' }}`;
+	return {
+		...job,
+		condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
+		permissions: [...(job.permissions ?? []), 'issues: write # to open, update and close the issue'],
+		inputs: { config, ...job.inputs, notify: 'issue', ...TOKEN },
+	};
+};
 const howToPin = (uses) => {
 	const tag = /@(v\d+)$/.exec(uses)?.[1];
 	return tag ? ` # to pin a release, replace ${tag} with its commit SHA` : '';
 };
-const changeFilters = (settings) => {
-	const { branches, configPath, cluster } = settings;
-	const paths = [configPath, (0,external_node_path_.join)(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path));
-	return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`]);
+const clusterPaths = (settings) => [
+	fromRoot(settings, settings.configPath),
+	fromRoot(settings, (0,external_node_path_.join)(settings.configPath, '..', settings.cluster)),
+];
+const branchFilter = ({ branches }) => `  branches: ${inline(branches)}`;
+const pathFilter = (settings) => {
+	const [file, directory] = clusterPaths(settings);
+	return `  paths: ${inline([file, `${directory}/**`])}`;
 };
-const ifGitHub = ({ server }, text) => server === 'gitea' ? [] : [text];
+const ON_PULL_REQUEST = 'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code';
+const mergeTrigger = ({ server }) => server === 'gitea'
+	? {
+		on: [
+			'# On a push, the server would cancel a deploy in progress.',
+			ON_PULL_REQUEST,
+			'  types: [closed]',
+		],
+		condition: `${ON_DEFAULT_BRANCH} && (github.event.pull_request.merged || github.event_name == 'workflow_dispatch')`,
+	}
+	: { on: ['push:'], condition: ON_DEFAULT_BRANCH };
 const deployWorkflow = (settings) => {
 	const isReviewed = settings.ci === 'github-review';
+	const trigger = mergeTrigger(settings);
+	const plan = {
+		id: 'plan',
+		minutes: 10,
+		lines: [
+			`if: ${trigger.condition}`,
+			'outputs:',
+			'  kind: ${{ steps.etcd.outputs.plan-kind }}',
+			...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+		],
+		checkout: [LATEST_COMMIT],
+	};
+	const deploy = {
+		id: 'deploy',
+		minutes: 120,
+		lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
+		...(isReviewed
+			? {
+				permissions: ['pull-requests: read # to read the plan comment and the reviews'],
+				inputs: { 'expect-plan': 'pull-request' },
+			}
+			: {
+				checkout: [LATEST_COMMIT],
+				inputs: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+			}),
+	};
 	return {
-		about: isReviewed
-			? [
-				'After a merge, applies the plan that the plan workflow posted on the pull request.',
-				'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
-			]
-			: [
-				'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
-				settings.server === 'gitea'
-					? 'That job starts without approval.'
-					: "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
-			],
+		about: [
+			...(isReviewed
+				? [
+					'After a merge, applies the plan that the plan workflow posted on the pull request.',
+					'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
+				]
+				: [
+					'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
+					settings.server === 'gitea'
+						? 'That job starts without approval.'
+						: "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+				]),
+			'A failure opens an issue, which the next successful run closes.',
+		],
 		group: isReviewed ? 'deploy-reviewed' : 'deploy',
-		on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
+		on: [...trigger.on, branchFilter(settings), pathFilter(settings), 'workflow_dispatch:'],
+		jobs: [plan, deploy].map((job) => withIssue(settings, job)),
+	};
+};
+const planWorkflow = (settings) => {
+	// A required check must report on every pull request, and have a name that no other job has.
+	const isRequired = settings.ci === 'github-review';
+	const isDue = isRequired
+		? "(steps.merge.outputs.changed || steps.merge.outcome == 'failure')"
+		: "steps.merge.outcome != 'skipped'";
+	return {
+		about: [
+			'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+			'Posts the plan as one comment, and updates it on each push.',
+			...(isRequired
+				? ['Make this job a required check. It passes if the cluster has no changed files.']
+				: []),
+			`This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+			...(settings.server === 'gitea'
+				? []
+				: ['In a public repository, an Actions policy must allow the pull_request_target event.']),
+		],
+		group: 'plan/${{ github.event.pull_request.number }}',
+		on: [ON_PULL_REQUEST, branchFilter(settings), ...(isRequired ? [] : [pathFilter(settings)])],
 		jobs: [
 			{
 				id: 'plan',
+				...(isRequired && { name: `etcd ${settings.cluster} plan` }),
 				minutes: 10,
-				lines: [
-					'outputs:',
-					'  kind: ${{ steps.etcd.outputs.plan-kind }}',
-					...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
-				],
-			},
-			{
-				id: 'deploy',
-				minutes: 120,
-				lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
-				permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
-				before: isReviewed ? [] : ifGitHub(settings, REFUSE_RERUN_STEP),
-				inputs: isReviewed
-					? { 'expect-plan': 'pull-request', ...TOKEN }
-					: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+				lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+				permissions: ['pull-requests: write # to post the plan'],
+				checkout: [LATEST_COMMIT, "fetch-depth: 0 # includes the pull request's branch"],
+				before: [isRequired ? mergeAndCompareStep(clusterPaths(settings)) : MERGE_STEP],
+				condition: `\${{ !cancelled() && ${isDue} }} # a conflict must withdraw the old plan`,
+				inputs: {
+					config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+					...(isRequired && { 'expect-plan': 'pull-request' }),
+					notify: 'comment',
+					...TOKEN,
+				},
 			},
 		],
 	};
 };
-const planWorkflow = (settings) => ({
-	about: [
-		'Plans the result of merging a pull request. Pull requests from forks are skipped.',
-		'Posts the plan as one comment, and updates it on each push.',
-		`This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
-		...ifGitHub(settings, 'In a public repository, an Actions policy must allow the pull_request_target event.'),
-	],
-	group: 'plan/${{ github.event.pull_request.number }}',
-	on: [
-		'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
-		...changeFilters(settings),
-	],
-	jobs: [
-		{
-			id: 'plan',
-			minutes: 10,
-			lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
-			permissions: ['pull-requests: write # to post the plan'],
-			checkout: [
-				'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
-				"fetch-depth: 0 # includes the pull request's branch",
-			],
-			before: [MERGE_STEP],
-			condition: "${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan",
-			inputs: {
-				config: external_node_path_.posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
-				notify: 'comment',
-				...TOKEN,
-			},
-		},
-	],
-});
 const SCHEDULES = {
 	health: {
 		about: 'Checks the cluster and the age of its backups every 15 minutes.',
@@ -419,7 +459,7 @@ const SCHEDULES = {
 		minutes: 60,
 	},
 };
-const MAX_SNAPSHOT_AGE = '30h';
+const MAX_SNAPSHOT_AGE = '48h';
 const scheduledWorkflow = (settings, id, inputs) => {
 	const { about, cron, minutes } = SCHEDULES[id];
 	const heartbeat = secretName(settings, `${id}-heartbeat-url`);
@@ -430,16 +470,7 @@ const scheduledWorkflow = (settings, id, inputs) => {
 			...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
 		],
 		on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
-		jobs: [
-			{
-				id,
-				minutes,
-				condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
-				inputs: { ...inputs, notify: 'issue', ...TOKEN },
-				permissions: ['issues: write # to open, update and close the issue'],
-				after: [heartbeatStep(heartbeat)],
-			},
-		],
+		jobs: [withIssue(settings, { id, minutes, inputs, after: [heartbeatStep(heartbeat)] })],
 	};
 };
 const renderWorkflows = (settings, inputs) => {
@@ -1077,8 +1108,6 @@ const checkKeysDir = (folder, workflowPath) => {
 	});
 };
 
-// EXTERNAL MODULE: ./src/advised-command.ts
-var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 ;// CONCATENATED MODULE: ./src/ssh/new-key.ts
@@ -2048,4 +2077,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '163a972bf13762e5cd21c286e453cf14fbb315fee99c399297d5fca6e76e82e2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bbf80df2c7feeace7fbc9ee319e2a9d5b3de9ff82310c73deaa44aff1f412204') throw new Error('etcd-deploy was updated during this run; run it again');

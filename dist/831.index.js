@@ -1750,7 +1750,7 @@ var ci_open = __webpack_require__(49425);
 var port = __webpack_require__(27549);
 ;// CONCATENATED MODULE: ./src/ci/rerun.ts
 const rerunWarning = (env) => Number(env['GITHUB_RUN_ATTEMPT']) > 1 && !env['GITHUB_EVENT_NAME']?.startsWith('pull_request')
-	? `This is a re-run of commit ${env['GITHUB_SHA']?.slice(0, 7)}, so it ignores later commits and may reuse an old plan digest. To use the latest configuration and a new plan, select "Run workflow" instead.`
+	? `This is a re-run of commit ${env['GITHUB_SHA']?.slice(0, 7)}, so it uses the workflow of that commit, and may use its cluster file and an old plan digest. To use the latest configuration and a new plan, select "Run workflow" instead.`
 	: undefined;
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -41154,4 +41154,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '163a972bf13762e5cd21c286e453cf14fbb315fee99c399297d5fca6e76e82e2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bbf80df2c7feeace7fbc9ee319e2a9d5b3de9ff82310c73deaa44aff1f412204') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,5 +1,7 @@
 # Runs one operation on the clusters of etcd-clusters.yml, and ends with a summary of all of them.
-# docs/examples/fleet.yml calls it, and docs/fleets.md explains it.
+# docs/examples/fleet.yml shows the call, and docs/fleets.md explains it.
+# It does not run on GitHub Enterprise Server. A caller with another owner cannot use its self-hosted runners
+# here, and needs docs/examples/fleet-jobs.yml.
 #
 #   clusters -> each -> plans -> approve -> wave-1 -> ... -> wave-5 -> overview
 #
@@ -116,6 +118,7 @@ jobs:
         uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.ref }} # the latest commit, even in a re-run or after a late approval
 
       # The `github` context is the caller's. Only `job` says where this workflow comes from.
       - &check-out-action
@@ -144,8 +147,8 @@ jobs:
           OPERATION: ${{ inputs.operation }}
           CLUSTER: ${{ inputs.cluster }}
           APPROVAL: ${{ inputs.approval }}
-          CLUSTER_257: ${{ fromJSON(steps.file.outputs.clusters)[256] }}
-          WAVE_6: ${{ join(fromJSON(steps.file.outputs.waves)[5], ', ') }}
+          CLUSTER_257: ${{ fromJSON(steps.file.outputs.clusters || '[]')[256] }}
+          WAVE_6: ${{ join(fromJSON(steps.file.outputs.waves || '[]')[5], ', ') }}
         run: |
           refuse() { echo "::error::$1 No host was contacted."; exit 1; }
           [[ $OPERATION =~ ^[a-z-]+$ && $OPERATION != clusters && $OPERATION != overview ]] ||
@@ -311,7 +314,7 @@ jobs:
       - name: List the plans
         id: list
         env:
-          CLUSTERS: ${{ join(fromJSON(needs.clusters.outputs.clusters), ' ') }}
+          CLUSTERS: ${{ join(fromJSON(needs.clusters.outputs.clusters || '[]'), ' ') }}
         run: |
           digests='' changes=false
           printf '## The plans\n\n' >>"$GITHUB_STEP_SUMMARY"

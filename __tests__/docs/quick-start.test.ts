@@ -75,11 +75,13 @@ describe.each(cases)('the commands in %s, in an empty repository, with %s', (pat
     const context: Context = {
       ...Object.fromEntries(names.map((name) => [name, readFileSync(join(there, name), 'utf8')])),
       'needs.plan.outputs.digest': 'a'.repeat(64),
+      'github.token': 'ghs_token',
     }
     writeFileSync(join(folder, 'etcd-clusters.yml'), firstFile(path))
     const described = describedInputs(join(folder, 'etcd-clusters.yml'))
     const [step] = ourSteps(job)
-    expect(problemsIn({ ...defaults, ...described, ...inputsOf(step!, context) }, {}, new Date())).toEqual([])
+    const inputs = { ...defaults, ...described, ...inputsOf(step!, context) }
+    expect(problemsIn(inputs, { GITHUB_ACTIONS: 'true' }, new Date())).toEqual([])
   })
 
   it("contact the hosts in the page's first cluster file", () => {

@@ -83,15 +83,15 @@ describe('the workflows that init writes', () => {
   })
 
   it.each([
-    ['git@github.com:a/b', 'a/b@v1', ['deployment: false', 'environment:', 'run_attempt', 'notify:']],
-    ['git@git.example.org:a/b', 'a/b@v1', ['environment:', 'run_attempt', 'notify:']],
+    ['git@github.com:a/b', 'a/b@v1', ['deployment: false', 'environment:', 'push:', 'notify:']],
+    ['git@git.example.org:a/b', 'a/b@v1', ['environment:', 'push:', 'notify:']],
     ['git@git.example.org:a/b', 'https://git.example.org/a/b@v1', ['notify:']],
   ])('use only features that the server of %s with %s supports', async (url, uses, expected) => {
     const files = await newRepository({ '.git/config': `[remote "origin"]\n\turl = ${url}\n` }).init([
       `--uses=${uses}`,
       '--ci=github',
     ])
-    const features = ['deployment: false', 'environment:', 'run_attempt', 'notify:']
+    const features = ['deployment: false', 'environment:', 'push:', 'notify:']
     expect(features.filter((feature) => files.some(({ text }) => text.includes(feature)))).toEqual(expected)
   })
 

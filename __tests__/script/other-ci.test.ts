@@ -15,12 +15,15 @@ const blocks = (language: string, of = page): readonly string[] =>
 
 describe('docs/other-ci.md and docs/cli.md', () => {
   it('use only inputs that the GitLab component has', () => {
-    const { include } = parse(blocks('yaml')[0] ?? '') as { include: [{ inputs: object }] }
+    const { include } = parse(blocks('yaml')[0] ?? '') as { include: readonly { inputs: object }[] }
     const [spec] = parseAllDocuments(file('templates/etcd-deploy.yml'))
     const { inputs } = (spec?.toJS() as { spec: { inputs: Record<string, { default?: string }> } }).spec
-    expect(Object.keys(inputs)).toEqual(expect.arrayContaining(Object.keys(include[0].inputs)))
     const needed = Object.keys(inputs).filter((name) => inputs[name]?.default === undefined)
-    expect(Object.keys(include[0].inputs)).toEqual(expect.arrayContaining(needed))
+    expect(include).toHaveLength(2)
+    for (const given of include.map((each) => Object.keys(each.inputs))) {
+      expect(Object.keys(inputs)).toEqual(expect.arrayContaining(given))
+      expect(given).toEqual(expect.arrayContaining(needed))
+    }
   })
 
   it('use only plugin settings that are inputs', () => {

@@ -1,14 +1,14 @@
 /** Runs the shell steps of the generated workflows with real bash, git and curl. */
 import { execFile, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { gitIn } from '../workflows/git.js'
-import { type Context, evaluate, example, expand, type Step } from '../workflows/workflow.js'
+import { type Context, example, expand, holds, type Step } from '../workflows/workflow.js'
 
 /** script/setup installs curl only where the lab can run. */
 const lacks = (program: string): boolean => spawnSync(program, ['--version']).status !== 0
@@ -28,7 +28,11 @@ const runStep = (step: Step, context: Context = {}) => {
   const own = Object.entries(step.env ?? {}).map(
     ([name, text]) => [name, expand(text, (key) => context[key] ?? '')] as const,
   )
-  const env = { PATH: process.env['PATH'], ...Object.fromEntries(own) }
+  const env = {
+    PATH: process.env['PATH'],
+    GITHUB_OUTPUT: join(cwd, '.git/outputs'),
+    ...Object.fromEntries(own),
+  }
   const args = ['--norc', ...(step.shell === 'bash' ? ['-o', 'pipefail'] : []), '-ec', step.run!]
   return new Promise<{ passed: boolean; log: string }>((done) =>
     execFile('bash', args, { cwd, env }, (error, stdout, stderr) =>
@@ -47,7 +51,10 @@ describe('the merge step of the plan workflow', () => {
   const propose = (proposed: Context) => {
     const git = gitIn(cwd)
     const commit = (files: Context): string => {
-      for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text, { mode: 0o755 })
+      for (const [name, text] of Object.entries(files)) {
+        mkdirSync(dirname(join(cwd, name)), { recursive: true })
+        writeFileSync(join(cwd, name), text, { mode: 0o755 })
+      }
       git('add', ...Object.keys(files))
       git('commit', '-m', 'change')
       return git('rev-parse', 'HEAD')
@@ -59,7 +66,8 @@ describe('the merge step of the plan workflow', () => {
     git('switch', 'main')
     commit({ file: fileWith('3.5.30', 5) })
     git('config', 'core.hooksPath', './')
-    return () => runStep(stepOf('plan', 'git worktree'), { 'github.event.pull_request.head.sha': head })
+    return (workflow = 'plan') =>
+      runStep(stepOf(workflow, 'git worktree'), { 'github.event.pull_request.head.sha': head })
   }
 
   it('combines both branches outside the checkout, runs no hook, and works on a reused runner', async () => {
@@ -76,6 +84,24 @@ describe('the merge step of the plan workflow', () => {
     const { passed, log } = await propose({ file: fileWith('3.5.17', 5) })()
     expect([passed, log]).toEqual([false, expect.stringContaining('CONFLICT')])
     expect(existsSync(join(cwd, 'proposed'))).toBe(false)
+  })
+
+  it.each<readonly [string, Context, boolean]>([
+    ['changes the cluster file', { 'etcd-clusters.yml': 'clusters: {}\n' }, true],
+    ["changes one of the cluster's other files", { 'production/ca.pem': 'new' }, true],
+    ['has a conflict', { file: fileWith('3.5.17', 5) }, true],
+    ['changes only other files', { 'staging/ca.pem': 'new' }, false],
+  ])('as a required check, decides whether to plan a pull request that %s', async (_, files, isPlanned) => {
+    const merge = propose(files)
+    const outputs = join(cwd, '.git/outputs')
+    writeFileSync(outputs, '')
+    const { passed } = await merge('plan-reviewed')
+    const context: Context = {
+      'steps.merge.outcome': passed ? 'success' : 'failure',
+      'steps.merge.outputs.changed': /^changed=(.*)/.exec(readFileSync(outputs, 'utf8'))?.[1] ?? '',
+    }
+    const action = example('plan-reviewed').jobs['plan']!.steps.at(-1)!
+    expect(holds(action.if, (name) => context[name]!)).toBe(isPlanned)
   })
 })
 
@@ -96,12 +122,3 @@ it.skipIf(lacks('curl'))(
     expect({ results, paths }).toEqual({ results: [true, true, false], paths: ['/ping?a=1&b=2', '/gone'] })
   },
 )
-
-it('the deploy workflow refuses to run as a re-run', async () => {
-  const step = stepOf('deploy', 're-run')
-  expect(['1', '2'].map((attempt) => evaluate(step.if!, () => attempt))).toEqual([false, true])
-  expect(await runStep(step)).toEqual({
-    passed: false,
-    log: expect.stringContaining('"Run workflow"') as string,
-  })
-})

@@ -1,13 +1,12 @@
 /** CI systems pass an unset variable or a dropped output as an empty string, which means "omitted". */
-import { spawnSync } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { newRepository } from '../init/setting.js'
 import { deploy, problemsIn } from '../inputs/setting.js'
+import { emptyValues, failsJob, isReached } from './empty-values.js'
 import {
   environmentOf,
-  evaluate,
   expand,
   type Job,
   pathOf,
@@ -18,37 +17,6 @@ import {
 } from './workflow.js'
 
 const SAFEGUARDS = ['expect-plan', 'snapshot-encrypt-to']
-
-/** Values for a deploy in which everything is empty, and the snapshot was stored unencrypted. */
-const emptyValues =
-  (job: Job) =>
-  (name: string): string => {
-    if (name === 'inputs.operation') return 'deploy'
-    if (name === 'github.run_attempt') return '1'
-    if (name === 'env.STAGE') return job.env?.['STAGE'] ?? ''
-    return name.endsWith('.snapshot-file') ? 'etcd-backup/snapshot.db' : ''
-  }
-
-const isRun = (step: Step, job: Job): boolean =>
-  Boolean(evaluate(step.if?.replace(/^\$\{\{|\}\}$/g, '') ?? 'true', emptyValues(job)))
-
-/** Runs a step that validates values. The empty PATH limits its script to shell builtins. */
-const failsJob = (step: Step, job: Job): boolean => {
-  if (!step.run?.includes('::error::') || !isRun(step, job)) return false
-  const env = Object.entries(step.env ?? {}).map(
-    ([name, text]) => [name, expand(text, emptyValues(job))] as const,
-  )
-  const { status, stdout } = spawnSync('/bin/bash', ['--norc', '-ec', step.run], {
-    env: { ...Object.fromEntries(env), PATH: '/nonexistent' },
-    encoding: 'utf8',
-  })
-  return status === 1 && stdout.includes('::error::')
-}
-
-const isReached = (step: Step, job: Job): boolean =>
-  isRun(step, job) &&
-  (/always\(|cancelled\(|failure\(/.test(step.if ?? '') ||
-    !job.steps.slice(0, job.steps.indexOf(step)).some((earlier) => failsJob(earlier, job)))
 
 type Check = readonly [subject: string, isSafe: boolean]
 

@@ -11,6 +11,7 @@ import {
   type Context,
   example,
   inputsOf,
+  isFleetExample,
   type Job,
   namesUsed,
   OUR_ACTION,
@@ -22,10 +23,7 @@ import {
 } from './workflow.js'
 
 const action = readAction(ACTION_YML)
-/** fleet.yml only calls another workflow, and is tested separately. */
-const examples = Object.entries(workflowsIn('docs/examples/')).filter(
-  ([path]) => !path.endsWith('/fleet.yml'),
-)
+const examples = Object.entries(workflowsIn('docs/examples/')).filter(([path]) => !isFleetExample(path))
 const jobs = examples.flatMap(([path, workflow]) =>
   Object.entries(workflow.jobs).map(([id, job]) => [`${path} ${id}`, job, workflow] as const),
 )
@@ -60,19 +58,19 @@ const PINNED = /^(?:actions|aws-actions|google-github-actions|azure)\/[\w-]+@[0-
 describe('the example workflows', () => {
   it('are exactly the expected files', () => {
     const names =
-      'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan restore s3 two-runs upgrade-staged'.split(
+      'azure backup-on-host backup defrag deploy-reviewed deploy drill gcs health-without-root health nightly plan-reviewed plan restore s3 two-runs upgrade-staged'.split(
         ' ',
       )
     expect(examples.map(([path]) => path).sort()).toEqual(names.map((name) => `docs/examples/${name}.yml`))
   })
 
   it.each([
-    ['github', 'deploy'],
-    ['github-review', 'deploy-reviewed'],
-  ])('include what init --ci %s writes', async (ci, deploy) => {
+    ['github', 'deploy', 'plan'],
+    ['github-review', 'deploy-reviewed', 'plan-reviewed'],
+  ])('include what init --ci %s writes', async (ci, deploy, plan) => {
     const files = await newRepository().init(['production', `--ci=${ci}`])
     expect(files.map(({ text }) => text)).toEqual(
-      [deploy, 'plan', 'health', 'backup-on-host'].map((name) => textOf(`docs/examples/${name}.yml`)),
+      [deploy, plan, 'health', 'backup-on-host'].map((name) => textOf(`docs/examples/${name}.yml`)),
     )
   })
 
@@ -178,7 +176,7 @@ describe('the example workflows', () => {
     },
   )
 
-  it.each(['deploy', 'plan', 'deploy-reviewed', 'restore'])(
+  it.each(['deploy', 'plan', 'plan-reviewed', 'deploy-reviewed', 'restore'])(
     '%s does not expose the CA key to the job that runs before approval',
     (name) => {
       expect(namesUsed(example(name).jobs['plan'], 'secrets')).toEqual([
@@ -268,8 +266,8 @@ function usedBy(job: Job): Readonly<Record<string, string>> {
       : {}),
     ...(commands.includes('"notify":"issue"') ? { issues: 'write' } : {}),
     ...(commands.includes('actions/checkout') ? { contents: 'read' } : {}),
-    ...(commands.includes('"notify":"comment"') ? { 'pull-requests': 'write' } : {}),
     ...(commands.includes('"expect-plan":"pull-request"') ? { 'pull-requests': 'read' } : {}),
+    ...(commands.includes('"notify":"comment"') ? { 'pull-requests': 'write' } : {}),
   }
 }
 
@@ -302,7 +300,7 @@ function outputsNotThere(job: Job, workflow: Workflow): readonly string[] {
       const [, id, kind, output = ''] = name.split('.')
       const step = job.steps.find((candidate) => candidate.id === id)
       if (step && kind === 'outcome') return false
-      if (step?.run !== undefined) return kind !== 'outputs' || !step.run.includes(`${output}=$`)
+      if (step?.run !== undefined) return kind !== 'outputs' || !step.run.includes(`${output}=`)
       if (step?.uses?.startsWith('actions/github-script@')) return output !== 'result'
       if (step?.uses !== OUR_ACTION) return true
       return kind !== 'outputs' || !(output in action.outputs)
@@ -311,7 +309,7 @@ function outputsNotThere(job: Job, workflow: Workflow): readonly string[] {
 }
 
 describe('the standard workflows', () => {
-  const STANDARD = ['plan', 'deploy', 'deploy-reviewed', 'health', 'backup-on-host']
+  const STANDARD = ['plan', 'plan-reviewed', 'deploy', 'deploy-reviewed', 'health', 'backup-on-host']
 
   it.each(STANDARD)('%s.yml has no script of more than five lines', (name) => {
     const scripts = Object.values(example(name).jobs).flatMap(({ steps }) => steps.map(({ run = '' }) => run))

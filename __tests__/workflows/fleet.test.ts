@@ -9,7 +9,7 @@ import { isOperationWord, OPERATIONS } from '../../src/cluster/operations.js'
 import { NEVER_FOR_ALL } from '../../src/command-line/arguments.js'
 import { isFileKey } from '../../src/inputs/clusters-file.js'
 import { DEFAULTS, HIDDEN_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
-import { namesUsed, type Step, textOf, type Workflow } from './workflow.js'
+import { example, namesUsed, OUR_ACTION, type Step, textOf, type Workflow } from './workflow.js'
 
 const fleet = parse(textOf('.github/workflows/fleet.yml')) as Workflow
 const { workflow_call: takes } = fleet.on as {
@@ -89,11 +89,25 @@ describe('the fleet workflow', () => {
     expect(fleet.jobs['overview']?.needs).toEqual(Object.keys(fleet.jobs).slice(0, -1))
   })
 
+  it("has a copy for the user's repository, which differs only in where the action comes from", () => {
+    const withPublishedAction = jobs.map(([id, job]) => {
+      const steps = job.steps
+        .filter((step) => step.with?.['path'] !== '.etcd-deploy')
+        .map((step) => (step.uses === './.etcd-deploy' ? { ...step, uses: OUR_ACTION } : step))
+      return [id, { ...job, steps }]
+    })
+    const copy = example('fleet-jobs')
+    expect(copy.jobs).toEqual(Object.fromEntries(withPublishedAction))
+    expect(copy.on).toEqual({
+      workflow_call: { ...takes, secrets: { ...takes.secrets, ACTION_TOKEN: undefined } },
+    })
+  })
+
   it('is called by the example with known inputs and secrets', () => {
     const { jobs: calls } = parse(textOf('docs/examples/fleet.yml')) as {
       jobs: { fleet: { uses: string; with: object; secrets: object } }
     }
-    expect(calls.fleet.uses).toBe('your-org/etcd-deploy/.github/workflows/fleet.yml@v1')
+    expect(calls.fleet.uses).toBe('./.github/workflows/fleet-jobs.yml')
     expect(Object.keys(takes.inputs)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.with)))
     expect(Object.keys(takes.secrets)).toEqual(expect.arrayContaining(Object.keys(calls.fleet.secrets)))
   })

@@ -18,10 +18,16 @@ describe.each(['restore', 'drill'])('the search for the newest backup in %s.yml'
   const BACKUP = { name: 'etcd-backup', expired: false }
 
   /** The runs are listed newest first, with IDs from 1. A run without `artifacts` causes an API error. */
-  const findIn = (...runs: readonly { event?: string; conclusion?: string; artifacts?: object[] }[]) =>
+  const findIn = (
+    ...runs: readonly { event?: string; head_sha?: string; conclusion?: string; artifacts?: object[] }[]
+  ) =>
     runScript(scriptStepOf(name), {
       request: (route: string, parameters: object) => {
         expect(Object.keys(parameters), 'a filter').toEqual(['owner', 'repo', 'per_page'])
+        if (route === 'GET /repos/{owner}/{repo}/commits')
+          return { data: [{ sha: 'latest' }, { sha: 'merged' }] }
+        const [, base] = /^GET \/repos\/{owner}\/{repo}\/compare\/(\w+)\.{3}latest$/.exec(route) ?? []
+        if (base) return { data: { behind_by: base === 'merged' ? 0 : 1 } }
         if (route === 'GET /repos/{owner}/{repo}/actions/workflows/backup.yml/runs')
           return {
             data: { workflow_runs: runs.map((run, at) => ({ id: at + 1, event: 'schedule', ...run })) },
@@ -38,16 +44,22 @@ describe.each(['restore', 'drill'])('the search for the newest backup in %s.yml'
     expect(await findIn(...runs)).toBe(1)
   })
 
+  it('finds a run that a timer started on the default branch', async () => {
+    const timed = { event: 'workflow_dispatch', head_sha: 'merged', artifacts: [BACKUP] }
+    expect(await findIn(timed, { artifacts: [BACKUP] })).toBe(1)
+  })
+
   it.each([
     ['has no artifact', { artifacts: [] }],
     ['has another artifact', { artifacts: [{ ...BACKUP, name: 'log' }] }],
     ['has an expired artifact', { artifacts: [{ ...BACKUP, expired: true }] }],
-    ['may come from another branch', { event: 'workflow_dispatch', artifacts: [BACKUP] }],
+    ['comes from another branch', { event: 'workflow_dispatch', head_sha: 'unmerged', artifacts: [BACKUP] }],
+    ['a pull request started', { event: 'pull_request', head_sha: 'merged', artifacts: [BACKUP] }],
   ])('skips a run that %s', async (_, newest) => {
     expect(await findIn(newest, { artifacts: [BACKUP] })).toBe(2)
   })
 
-  it('fails if there is no backup', () => expect(findIn()).rejects.toThrow('No scheduled run'))
+  it('fails if there is no backup', () => expect(findIn()).rejects.toThrow('No run of backup.yml'))
 
   it('does not fall back to an older backup after an API error', () =>
     expect(findIn({}, { artifacts: [BACKUP] })).rejects.toThrow('HTTP 502'))

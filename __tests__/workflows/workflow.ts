@@ -15,6 +15,7 @@ export interface Step {
 }
 
 export interface Job {
+  readonly name?: string
   readonly 'runs-on'?: string
   readonly needs?: string | readonly string[]
   readonly if?: string
@@ -55,6 +56,9 @@ export const workflowsIn = (folder: string): Readonly<Record<string, Workflow>> 
       .map((name) => [`${folder}${name}`, parse(textOf(`${folder}${name}`)) as Workflow]),
   )
 
+/** fleet.yml only calls fleet-jobs.yml, which is generated from the reusable workflow. Both have their own tests. */
+export const isFleetExample = (path: string): boolean => /\/fleet(?:-jobs)?\.yml$/.test(path)
+
 export const example = (name: string): Workflow => parse(textOf(`docs/examples/${name}.yml`)) as Workflow
 
 export const environmentOf = ({ environment }: Job): string | undefined =>
@@ -70,8 +74,9 @@ const FUNCTIONS = {
   always: () => true,
   cancelled: () => false,
   endsWith: (text: string, end: string) => text.endsWith(end),
-  fromJSON: (text: string): unknown => JSON.parse(text || '[]'),
+  fromJSON: (text: string): unknown => JSON.parse(text),
   join: (items: readonly string[] | undefined, separator: string) => items?.join(separator),
+  startsWith: (text: string, start: string) => text.startsWith(start),
 }
 
 type Lookup = (name: string) => string
@@ -85,14 +90,18 @@ export const evaluate = (expression: string, valueOf: Lookup): string | boolean 
     { ...FUNCTIONS },
   ) as string | boolean | undefined
 
+/** Evaluates the `if` of a job or step. */
+export const holds = (condition: string | undefined, valueOf: Lookup): boolean =>
+  Boolean(evaluate(condition?.replace(/^\$\{\{|\}\}$/g, '') ?? 'true', valueOf))
+
 /** Replaces each `${{ EXPRESSION }}` with its value. */
 export const expand = (text: string, valueOf: Lookup): string =>
   text.replace(/\$\{\{(.*?)\}\}/g, (_, expression: string) => String(evaluate(expression, valueOf) ?? ''))
 
-/** Expands the expressions in a text. Throws for a name that the context lacks. */
+/** Expands the expressions in a text. Throws for a name that the context lacks. Earlier steps have passed. */
 export const filledIn = (text: string, context: Context): string =>
   expand(text, (name) => {
-    const value = context[name]
+    const value = { 'job.status': 'success', ...context }[name]
     if (value === undefined) throw new Error(`nothing is known of ${name}`)
     return value
   })

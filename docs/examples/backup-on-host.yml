@@ -27,9 +27,9 @@ jobs:
         with:
           operation: backup
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
       - run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-        env:
-          URL: ${{ secrets.BACKUP_HEARTBEAT_URL }}
+        env: { URL: '${{ secrets.BACKUP_HEARTBEAT_URL }}' }

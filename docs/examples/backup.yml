@@ -15,6 +15,9 @@
 # All backup workflows of a cluster share that issue, so set `notify` in only one of them.
 # GitHub may delay or drop scheduled runs. To detect that, set the secret BACKUP_HEARTBEAT_URL to a monitor's URL.
 #
+# The artifact actions used here do not run on GitHub Enterprise Server. There, use backup-on-host.yml, s3.yml,
+# gcs.yml or azure.yml.
+#
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd backup
 
@@ -53,6 +56,7 @@ jobs:
         with:
           operation: backup
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
           notify: issue
           github-token: ${{ github.token }}
           endpoints: ${{ vars.ETCD_ENDPOINTS }}
@@ -93,5 +97,4 @@ jobs:
 
       - name: Send a heartbeat
         run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-        env:
-          URL: ${{ secrets.BACKUP_HEARTBEAT_URL }}
+        env: { URL: '${{ secrets.BACKUP_HEARTBEAT_URL }}' }

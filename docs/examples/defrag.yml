@@ -2,8 +2,11 @@
 # space to reclaim. This workflow does not recover a full database, because that deletes history. See
 # docs/defragmentation.md.
 #
-# Requires etcd-clusters.yml and the environments described in docs/secrets.md. The job runs unattended, so it
-# uses the environment without reviewers.
+# Requires etcd-clusters.yml and the environments described in docs/secrets.md. The job runs without approval,
+# so it uses the environment without reviewers.
+#
+# GitHub can start a scheduled run many hours late. To keep it out of working hours, remove `schedule` and
+# use a timer. See docs/workflows.md.
 #
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd defragmentation
@@ -22,6 +25,7 @@ concurrency:
 jobs:
   defrag:
     name: Defragment
+    if: github.event_name == 'schedule' || github.ref_name == github.event.repository.default_branch
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 120
@@ -34,6 +38,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Reclaim unused space
         uses: your-org/etcd-deploy@v1
         with:

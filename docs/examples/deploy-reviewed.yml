@@ -1,5 +1,6 @@
 # After a merge, applies the plan that the plan workflow posted on the pull request.
 # Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.
+# A failure opens an issue, which the next successful run closes.
 name: etcd production deploy
 on:
   push:
@@ -13,6 +14,7 @@ concurrency:
 jobs:
   plan:
     name: plan
+    if: github.ref_name == github.event.repository.default_branch
     outputs:
       kind: ${{ steps.etcd.outputs.plan-kind }}
     runs-on: self-hosted
@@ -20,14 +22,21 @@ jobs:
     environment: { name: etcd-production-read, deployment: false }
     permissions:
       contents: read # to check out the cluster file
+      issues: write # to open, update and close the issue
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: { persist-credentials: false }
+        with:
+          persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - id: etcd
+        if: ${{ !cancelled() }} # a failed checkout must also open the issue
         uses: your-org/etcd-deploy@v1 # to pin a release, replace v1 with its commit SHA
         with:
           operation: plan
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
+          notify: issue
+          github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
   deploy:
     name: deploy
@@ -39,15 +48,19 @@ jobs:
     permissions:
       contents: read # to check out the cluster file
       pull-requests: read # to read the plan comment and the reviews
+      issues: write # to open, update and close the issue
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - id: etcd
+        if: ${{ !cancelled() }} # a failed checkout must also open the issue
         uses: your-org/etcd-deploy@v1 # to pin a release, replace v1 with its commit SHA
         with:
           operation: deploy
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
           expect-plan: pull-request
+          notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}

@@ -1,5 +1,6 @@
 # Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.
 # That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.
+# A failure opens an issue, which the next successful run closes.
 name: etcd production deploy
 on:
   push:
@@ -13,6 +14,7 @@ concurrency:
 jobs:
   plan:
     name: plan
+    if: github.ref_name == github.event.repository.default_branch
     outputs:
       kind: ${{ steps.etcd.outputs.plan-kind }}
       digest: ${{ steps.etcd.outputs.plan-digest }}
@@ -21,14 +23,21 @@ jobs:
     environment: { name: etcd-production-read, deployment: false }
     permissions:
       contents: read # to check out the cluster file
+      issues: write # to open, update and close the issue
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: { persist-credentials: false }
+        with:
+          persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - id: etcd
+        if: ${{ !cancelled() }} # a failed checkout must also open the issue
         uses: your-org/etcd-deploy@v1 # to pin a release, replace v1 with its commit SHA
         with:
           operation: plan
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
+          notify: issue
+          github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
   deploy:
     name: deploy
@@ -39,20 +48,22 @@ jobs:
     environment: etcd-production
     permissions:
       contents: read # to check out the cluster file
+      issues: write # to open, update and close the issue
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: { persist-credentials: false }
-      - name: Refuse a re-run
-        if: github.run_attempt != 1
-        run: |
-          echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
-          exit 1
+        with:
+          persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - id: etcd
+        if: ${{ !cancelled() }} # a failed checkout must also open the issue
         uses: your-org/etcd-deploy@v1 # to pin a release, replace v1 with its commit SHA
         with:
           operation: deploy
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
           # An empty digest would allow any plan. The fallback makes the step fail instead.
           expect-plan: ${{ needs.plan.outputs.digest || 'missing' }}
+          notify: issue
+          github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
           ca-key: ${{ secrets.CA_KEY }}

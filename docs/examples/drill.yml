@@ -2,7 +2,8 @@
 # destroys it, and reports the restore time. Because `confirm` is not set, the restore fails on hosts that
 # already have a cluster, and nothing is destroyed.
 #
-# The spare hosts temporarily hold all production data, so protect them like production.
+# The drill runs without approval. The spare hosts temporarily hold all production data, so protect them like
+# production.
 #
 # Setup:
 #   1. Give the spare hosts their own SSH key and CA.
@@ -11,6 +12,9 @@
 #      for etcd-clusters.yml. A separate file excludes the spare hosts from fleet-wide runs.
 #   4. Create the environment etcd-drill, restricted to the default branch, with the secrets SSH_PRIVATE_KEY,
 #      CA_KEY and SNAPSHOT_IDENTITY (the second private key).
+#
+# The artifact actions used here do not run on GitHub Enterprise Server. There, use the download step of
+# s3.yml, gcs.yml or azure.yml.
 #
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd restore drill
@@ -25,6 +29,7 @@ permissions: {}
 jobs:
   drill:
     name: Drill
+    if: github.event_name == 'schedule' || github.ref_name == github.event.repository.default_branch
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
@@ -39,19 +44,23 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Find the newest backup
         id: newest
         uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
         with:
-          # GitHub's own filters can lag by days, and a run can fail after its upload. Scheduled runs always
-          # come from the default branch.
+          # GitHub's own filters can lag by days, and a run can fail after its upload. A manual run, such as a
+          # timer's, counts only if its commit is on the default branch, because a tag can have the branch's name.
           script: |
-            const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/actions/${path}`, { ...context.repo, per_page: 100 })).data
-            for (const { id, event } of (await get('workflows/backup.yml/runs')).workflow_runs) {
-              const { artifacts = [] } = event === 'schedule' ? await get(`runs/${id}/artifacts`) : {}
+            const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/${path}`, { ...context.repo, per_page: 100 })).data
+            const [latest] = await get('commits')
+            for (const { id, event, head_sha } of (await get('actions/workflows/backup.yml/runs')).workflow_runs) {
+              const isTrusted = event === 'schedule' ||
+                (event === 'workflow_dispatch' && (await get(`compare/${head_sha}...${latest.sha}`)).behind_by === 0)
+              const { artifacts = [] } = isTrusted ? await get(`actions/runs/${id}/artifacts`) : {}
               if (artifacts.some(({ name, expired }) => name === 'etcd-backup' && !expired)) return id
             }
-            throw new Error('No scheduled run of backup.yml has the artifact etcd-backup.')
+            throw new Error('No run of backup.yml on the default branch has the artifact etcd-backup.')
 
       - name: Download the backup
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1

@@ -6,7 +6,7 @@
 #   etcd-NAME       one per cluster, with the secrets SSH_PRIVATE_KEY and CA_KEY
 #   approve-etcd    with required reviewers and no secrets. Without reviewers, changes start immediately.
 #
-# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
+# Copy fleet-jobs.yml to .github/workflows/ as well.
 name: etcd fleet
 
 on:
@@ -38,7 +38,8 @@ concurrency:
 jobs:
   fleet:
     name: Fleet
-    uses: your-org/etcd-deploy/.github/workflows/fleet.yml@v1
+    if: github.event_name == 'schedule' || github.ref_name == github.event.repository.default_branch
+    uses: ./.github/workflows/fleet-jobs.yml
     permissions:
       contents: read # to check out etcd-clusters.yml
     with:

@@ -10,8 +10,8 @@
 #   etcd-production-read  variable SNAPSHOT_ENCRYPT_TO (the public key from `age-keygen`)
 #   etcd-production       secret SNAPSHOT_IDENTITY (the file from `age-keygen`)
 #
-# Without required reviewers, a restore starts immediately, so run plan-restore first. Private repositories
-# need GitHub Enterprise for required reviewers.
+# You approve a restore with a second run: run plan-restore, review the job summary, and then run restore with
+# the digest from that summary. Both runs also wait for any required reviewers of etcd-production.
 #
 # A failed backup opens one issue, and the next successful run closes it.
 # All backup workflows of a cluster share that issue, so set `notify` in only one of them.
@@ -28,13 +28,16 @@ on:
       operation:
         description: plan-restore only shows which data would be lost
         type: choice
-        options: [plan-restore, restore]
+        options: [backup, plan-restore, restore]
+        default: backup
       name:
-        description: Snapshot file name, such as etcd-cdf818194e3a8c32-20261224T014700Z-rev42.db.age
-        required: true
+        description: For a restore, the snapshot's file name, such as etcd-cdf818194e3a8c32-20261224T014700Z-rev42.db.age
+        type: string
+      digest:
+        description: For restore, the digest of the plan that you approve
         type: string
       confirm:
-        description: ID of the cluster to replace; leave empty if the hosts have no data
+        description: For a restore, the ID of the cluster to replace; leave empty if the hosts have no data
         type: string
 
 permissions: {}
@@ -42,7 +45,7 @@ permissions: {}
 jobs:
   backup:
     name: Backup
-    if: github.event_name == 'schedule'
+    if: github.event_name == 'schedule' || inputs.operation == 'backup'
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
@@ -67,6 +70,7 @@ jobs:
         with:
           operation: backup
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
@@ -113,12 +117,11 @@ jobs:
 
       - name: Send a heartbeat
         run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-        env:
-          URL: ${{ secrets.BACKUP_HEARTBEAT_URL }}
+        env: { URL: '${{ secrets.BACKUP_HEARTBEAT_URL }}' }
 
   restore:
     name: Restore
-    if: github.event_name == 'workflow_dispatch'
+    if: endsWith(inputs.operation, 'restore') && github.ref_name == github.event.repository.default_branch
     runs-on: self-hosted
     timeout-minutes: 60
     environment: etcd-production
@@ -133,6 +136,17 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
+      - name: Require a plan digest
+        env:
+          OPERATION: ${{ inputs.operation }}
+          DIGEST: ${{ inputs.digest }}
+        run: |
+          if [[ $OPERATION != plan* && ! $DIGEST =~ [0-9a-fA-F]{64} ]]; then
+            echo "::error::$OPERATION needs the digest of a plan. Run the plan first, and copy it from its summary page."
+            exit 1
+          fi
+
       - name: Log in to Google Cloud
         uses: google-github-actions/auth@7c6bc770dae815cd3e89ee6cdf493a5fab2cc093 # v3.0.0
         with:
@@ -147,6 +161,7 @@ jobs:
           BUCKET: ${{ vars.BUCKET }}
           NAME: ${{ inputs.name }}
         run: |
+          : "${NAME:?is empty. Enter the file name of the snapshot.}"
           mkdir -p etcd-backup
           gcloud storage cp "gs://$BUCKET/etcd/$NAME" etcd-backup/
 
@@ -154,6 +169,7 @@ jobs:
         uses: your-org/etcd-deploy@v1
         with:
           operation: ${{ inputs.operation }}
+          expect-plan: ${{ inputs.digest }}
           restore-from: etcd-backup
           snapshot-identity: ${{ secrets.SNAPSHOT_IDENTITY }}
           confirm: ${{ inputs.confirm }}

@@ -51,6 +51,7 @@ jobs:
         with:
           operation: health
           cluster: production
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
           notify: issue
           github-token: ${{ github.token }}
           ssh-user: etcd-health
@@ -58,5 +59,4 @@ jobs:
 
       - name: Send a heartbeat
         run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-        env:
-          URL: ${{ secrets.HEALTH_HEARTBEAT_URL }}
+        env: { URL: '${{ secrets.HEALTH_HEARTBEAT_URL }}' }

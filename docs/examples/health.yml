@@ -26,10 +26,10 @@ jobs:
         with:
           operation: health
           cluster: production
-          max-snapshot-age: 30h
+          config: ${{ job.status == 'success' && 'etcd-clusters.yml' || 'an-earlier-step-failed' }}
+          max-snapshot-age: 48h
           notify: issue
           github-token: ${{ github.token }}
           ssh-private-key: ${{ secrets.SSH_PRIVATE_KEY }}
       - run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-        env:
-          URL: ${{ secrets.HEALTH_HEARTBEAT_URL }}
+        env: { URL: '${{ secrets.HEALTH_HEARTBEAT_URL }}' }

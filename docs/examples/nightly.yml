@@ -4,7 +4,11 @@
 # Requires etcd-clusters.yml and the environments described in docs/secrets.md.
 #
 # Each run applies the cluster's whole configuration, including a version that was merged but not yet
-# deployed. If etcd-production has required reviewers, each run waits for their approval.
+# deployed. Nobody approves a plan. If etcd-production has required reviewers, each run waits for them, but
+# they see no plan.
+#
+# GitHub can start a scheduled run many hours late. To keep it out of working hours, remove `schedule` and
+# use a timer. See docs/workflows.md.
 #
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd nightly
@@ -23,6 +27,7 @@ concurrency:
 jobs:
   deploy:
     name: Correct drift, renew certificates
+    if: github.event_name == 'schedule' || github.ref_name == github.event.repository.default_branch
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
@@ -33,6 +38,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Apply the configuration
         id: etcd
         uses: your-org/etcd-deploy@v1

@@ -8,6 +8,9 @@
 # Without required reviewers, the second job starts immediately. Private repositories need GitHub Enterprise
 # for required reviewers; see two-runs.yml for an alternative.
 #
+# The artifact actions used here do not run on GitHub Enterprise Server. There, use a snapshot on the hosts,
+# or s3.yml, gcs.yml or azure.yml.
+#
 # @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
 name: etcd restore
 
@@ -19,7 +22,7 @@ on:
         default: etcd-backup
         type: string
       backup-run:
-        description: Run ID of backup.yml; leave empty for the latest scheduled backup
+        description: Run ID of backup.yml; leave empty for the latest backup of the default branch
         type: string
       confirm:
         description: ID of the cluster to replace; leave empty if the hosts have no data
@@ -30,6 +33,7 @@ permissions: {}
 jobs:
   plan:
     name: Plan
+    if: github.ref_name == github.event.repository.default_branch
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
@@ -49,20 +53,24 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Find the newest backup
         id: newest
         if: inputs.restore-from == 'etcd-backup' && !inputs.backup-run
         uses: actions/github-script@ed597411d8f924073f98dfc5c65a23a2325f34cd # v8.0.0
         with:
-          # GitHub's own filters can lag by days, and a run can fail after its upload. Scheduled runs always
-          # come from the default branch.
+          # GitHub's own filters can lag by days, and a run can fail after its upload. A manual run, such as a
+          # timer's, counts only if its commit is on the default branch, because a tag can have the branch's name.
           script: |
-            const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/actions/${path}`, { ...context.repo, per_page: 100 })).data
-            for (const { id, event } of (await get('workflows/backup.yml/runs')).workflow_runs) {
-              const { artifacts = [] } = event === 'schedule' ? await get(`runs/${id}/artifacts`) : {}
+            const get = async (path) => (await github.request(`GET /repos/{owner}/{repo}/${path}`, { ...context.repo, per_page: 100 })).data
+            const [latest] = await get('commits')
+            for (const { id, event, head_sha } of (await get('actions/workflows/backup.yml/runs')).workflow_runs) {
+              const isTrusted = event === 'schedule' ||
+                (event === 'workflow_dispatch' && (await get(`compare/${head_sha}...${latest.sha}`)).behind_by === 0)
+              const { artifacts = [] } = isTrusted ? await get(`actions/runs/${id}/artifacts`) : {}
               if (artifacts.some(({ name, expired }) => name === 'etcd-backup' && !expired)) return id
             }
-            throw new Error('No scheduled run of backup.yml has the artifact etcd-backup.')
+            throw new Error('No run of backup.yml on the default branch has the artifact etcd-backup.')
 
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'
@@ -101,6 +109,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Download the backup
         if: inputs.restore-from == 'etcd-backup'
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1

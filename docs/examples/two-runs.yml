@@ -32,6 +32,7 @@ permissions: {}
 jobs:
   run:
     name: Plan or apply
+    if: github.ref_name == github.event.repository.default_branch
     # Needs access to the hosts. GitHub-hosted runners can only reach public addresses.
     runs-on: self-hosted
     timeout-minutes: 60
@@ -45,6 +46,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - name: Require a plan digest
         env:
           OPERATION: ${{ inputs.operation }}

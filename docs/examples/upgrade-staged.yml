@@ -1,4 +1,5 @@
 # Upgrades a cluster in three approved stages. Run this workflow once per stage, and watch the cluster in between.
+# Each stage waits for the required reviewers of etcd-production. Without reviewers, it starts immediately.
 #
 # Requires etcd-clusters.yml and the environments described in docs/secrets.md.
 #
@@ -25,6 +26,7 @@ concurrency:
 jobs:
   plan:
     name: Plan the stage
+    if: github.ref_name == github.event.repository.default_branch
     outputs:
       kind: ${{ steps.etcd.outputs.plan-kind }}
       digest: ${{ steps.etcd.outputs.plan-digest }}
@@ -40,6 +42,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - id: etcd
         uses: your-org/etcd-deploy@v1
         with:
@@ -62,11 +65,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - name: Refuse a re-run
-        if: github.run_attempt != 1
-        run: |
-          echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
-          exit 1
+          ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run
       - id: etcd
         uses: your-org/etcd-deploy@v1
         with:
@@ -81,5 +80,5 @@ jobs:
       - name: List the remaining members
         if: steps.etcd.outputs.remaining != '[]'
         env:
-          REMAINING: ${{ join(fromJSON(steps.etcd.outputs.remaining), ', ') }}
+          REMAINING: ${{ join(fromJSON(steps.etcd.outputs.remaining || '[]'), ', ') }}
         run: echo "::notice title=The upgrade is not complete::Remaining members are $REMAINING"

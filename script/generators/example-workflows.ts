@@ -1,4 +1,5 @@
 /** Generates the example workflows from the code that `init` uses. */
+import { readFileSync } from 'node:fs'
 import { heartbeatStep } from '../../src/init/workflow-steps.js'
 import { renderWorkflows, type WorkflowSettings } from '../../src/init/workflows.js'
 
@@ -43,15 +44,33 @@ const UPLOAD_ALERT_STEP = `- name: Open an issue if the upload failed
 const withUploadAlerts = (example: string): string =>
   withHeartbeat(withStep(example, UPLOAD_ALERT_STEP), 'BACKUP_HEARTBEAT_URL')
 
+const FLEET_JOBS_HEADER = `# The jobs that fleet.yml calls. Copy this file too, because GitHub gives your self-hosted runners only to
+# workflows of your own account or organization. It does not run on GitHub Enterprise Server.
+#
+# @v1 tracks the latest v1 release. To pin a release, replace v1 with its commit SHA.
+`
+
+/** Returns the reusable workflow for a user's repository, where it cannot check out the action beside itself. */
+const fleetJobs = (): string =>
+  readFileSync('.github/workflows/fleet.yml', 'utf8')
+    .replace(/^(?:# .*\n)+/, FLEET_JOBS_HEADER)
+    .replace('name: etcd fleet', 'name: etcd fleet jobs')
+    .replace(/ {6}ACTION_TOKEN:\n.*\n/, '')
+    .replace(/ {6}#.*\n {6}- &check-out-action\n(?: {8}.*\n)+\n/, '')
+    .replaceAll('      - *check-out-action\n', '')
+    .replaceAll('uses: ./.etcd-deploy', 'uses: your-org/etcd-deploy@v1')
+
 export const EXAMPLE_WORKFLOWS: Readonly<Record<string, (present: string) => string>> = {
   'docs/examples/azure.yml': withUploadAlerts,
   'docs/examples/backup.yml': withUploadAlerts,
   'docs/examples/backup-on-host.yml': () => workflowsFor('github').backup,
   'docs/examples/deploy.yml': () => workflowsFor('github').deploy,
   'docs/examples/deploy-reviewed.yml': () => workflowsFor('github-review').deploy,
+  'docs/examples/fleet-jobs.yml': fleetJobs,
   'docs/examples/gcs.yml': withUploadAlerts,
   'docs/examples/health.yml': () => workflowsFor('github').health,
   'docs/examples/health-without-root.yml': (example) => withHeartbeat(example, 'HEALTH_HEARTBEAT_URL'),
   'docs/examples/plan.yml': () => workflowsFor('github').plan,
+  'docs/examples/plan-reviewed.yml': () => workflowsFor('github-review').plan,
   'docs/examples/s3.yml': withUploadAlerts,
 }

@@ -4,5 +4,5 @@
  */
 export const rerunWarning = (env: NodeJS.ProcessEnv): string | undefined =>
   Number(env['GITHUB_RUN_ATTEMPT']) > 1 && !env['GITHUB_EVENT_NAME']?.startsWith('pull_request')
-    ? `This is a re-run of commit ${env['GITHUB_SHA']?.slice(0, 7)}, so it ignores later commits and may reuse an old plan digest. To use the latest configuration and a new plan, select "Run workflow" instead.`
+    ? `This is a re-run of commit ${env['GITHUB_SHA']?.slice(0, 7)}, so it uses the workflow of that commit, and may use its cluster file and an old plan digest. To use the latest configuration and a new plan, select "Run workflow" instead.`
     : undefined

@@ -2,6 +2,7 @@
  * The shell steps of the generated workflows, as YAML. Text from pull requests reaches them only through
  * environment variables.
  */
+import { shell } from '../advised-command.js'
 
 /** The directory that holds the result of merging a pull request. */
 export const PROPOSED = 'proposed'
@@ -23,15 +24,12 @@ export const MERGE_STEP = `- name: Merge the pull request into ${PROPOSED}/
     git -C ${PROPOSED} -c core.hooksPath=/dev/null -c user.name=plan -c user.email=plan@localhost \\
       merge --no-commit --no-ff "$HEAD_SHA"`
 
-export const REFUSE_RERUN_STEP = `- name: Refuse a re-run
-  if: github.run_attempt != 1
-  run: |
-    echo '::error::A re-run would deploy its original commit, which may be outdated. Use "Run workflow" instead.'
-    exit 1`
+/** The merge step, with the output `changed` if the pull request changes one of `paths`. */
+export const mergeAndCompareStep = (paths: readonly string[]): string => `${MERGE_STEP}
+    ${shell`git -C ${PROPOSED} diff --cached --quiet -- ${paths}`} || echo changed=true >>"$GITHUB_OUTPUT"`
 
 /** Runs only after success, so the monitor also notices a failure that could not open an issue. */
 export const heartbeatStep = (
   secret: string,
 ): string => `- run: test -z "$URL" || curl -fsS --max-time 10 --retry 3 -o /dev/null --config - <<<"url = $URL"
-  env:
-    URL: \${{ secrets.${secret} }}`
+  env: { URL: '\${{ secrets.${secret} }}' }`

@@ -1,12 +1,12 @@
 /** The four workflows that `init` writes for a cluster. docs/workflows.md explains their design. */
 import { format, join, parse, posix, relative } from 'node:path'
 import { yaml } from '../etcd/settings/yaml.js'
-import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
+import { RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { holdsMirrorLogin } from '../inputs/mirror.js'
 import type { InputName } from '../inputs/table.js'
 import type { InitRequest, InputTexts } from './decisions.js'
 import type { NewFile } from './files.js'
-import { heartbeatStep, MERGE_STEP, PROPOSED, REFUSE_RERUN_STEP } from './workflow-steps.js'
+import { heartbeatStep, MERGE_STEP, mergeAndCompareStep, PROPOSED } from './workflow-steps.js'
 
 export type WorkflowSettings = Pick<
   InitRequest,
@@ -16,6 +16,11 @@ export type WorkflowSettings = Pick<
 const CHECKOUT = 'actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1'
 
 const TOKEN = { 'github-token': '${{ github.token }}' }
+
+const LATEST_COMMIT =
+  'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run'
+
+const ON_DEFAULT_BRANCH = 'github.ref_name == github.event.repository.default_branch'
 
 const FALLBACK_COMMENT = '# An empty digest would allow any plan. The fallback makes the step fail instead.'
 
@@ -63,6 +68,8 @@ const indented = (texts: readonly string[]): readonly string[] =>
 
 interface JobSpec {
   readonly id: 'plan' | 'deploy' | 'health' | 'backup'
+  /** Default: the ID. */
+  readonly name?: string
   readonly minutes: number
   /** Additional YAML lines for the job, its permissions and its checkout. */
   readonly lines?: readonly string[]
@@ -88,12 +95,10 @@ const environmentLines = ({ environment, server }: WorkflowSettings, { id }: Job
 const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): string => {
   const { cluster, runsOn, uses } = settings
   const { id, minutes, lines = [], permissions = [], checkout = [], before = [], after = [] } = spec
-  const config = fromRoot(settings, settings.configPath)
   const secrets = secretInputs(all, id === 'deploy' ? 'changes' : 'looks')
   const inputs = {
     operation: id,
     cluster,
-    ...(config !== CLUSTERS_FILE && { config }),
     ...spec.inputs,
     // Commands go into the workflow: a pull request cannot be planned if the cluster file contains one.
     ...Object.fromEntries(RUN_BESIDE_SECRETS.flatMap((name) => (all[name] ? [[name, all[name]]] : []))),
@@ -120,7 +125,7 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
     ...after,
   ]
   const body = [
-    `name: ${id}`,
+    `name: ${spec.name ?? id}`,
     ...lines,
     `runs-on: ${inline(runsOn.includes(',') ? runsOn.split(/, */) : runsOn)}`,
     `timeout-minutes: ${minutes}`,
@@ -135,6 +140,21 @@ const renderJob = (settings: WorkflowSettings, all: InputTexts, spec: JobSpec): 
 
 const fromRoot = ({ root }: WorkflowSettings, path: string): string =>
   relative(root, path).replaceAll('\\', '/')
+
+/**
+ * Makes a job report its failure in an issue. The action also runs after a failed checkout, but must then not
+ * find the cluster file, which a self-hosted runner keeps from its last job.
+ */
+const withIssue = (settings: WorkflowSettings, job: JobSpec): JobSpec => {
+  const path = fromRoot(settings, settings.configPath).replaceAll("'", "''")
+  const config = `\${{ job.status == 'success' && '${path}' || 'an-earlier-step-failed' }}`
+  return {
+    ...job,
+    condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
+    permissions: [...(job.permissions ?? []), 'issues: write # to open, update and close the issue'],
+    inputs: { config, ...job.inputs, notify: 'issue', ...TOKEN },
+  }
+}
 
 /** A major version tag moves with each release. */
 const howToPin = (uses: string): string => {
@@ -151,91 +171,126 @@ interface WorkflowSpec {
   readonly jobs: readonly JobSpec[]
 }
 
-const changeFilters = (settings: WorkflowSettings): readonly string[] => {
-  const { branches, configPath, cluster } = settings
-  const paths = [configPath, join(configPath, '..', cluster, '**')].map((path) => fromRoot(settings, path))
-  return indented([`branches: ${inline(branches)}`, `paths: ${inline(paths)}`])
+/** Returns the cluster file and the directory of the cluster's other files, from the repository's root. */
+const clusterPaths = (settings: WorkflowSettings): readonly [file: string, directory: string] => [
+  fromRoot(settings, settings.configPath),
+  fromRoot(settings, join(settings.configPath, '..', settings.cluster)),
+]
+
+const branchFilter = ({ branches }: WorkflowSettings): string => `  branches: ${inline(branches)}`
+
+const pathFilter = (settings: WorkflowSettings): string => {
+  const [file, directory] = clusterPaths(settings)
+  return `  paths: ${inline([file, `${directory}/**`])}`
 }
 
-const ifGitHub = ({ server }: WorkflowSettings, text: string): readonly string[] =>
-  server === 'gitea' ? [] : [text]
+const ON_PULL_REQUEST = 'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code'
+
+/**
+ * Gitea 1.25 ignores `concurrency`. A push cancels the workflow's running jobs, but a closed pull request
+ * does not: see handleWorkflows in its services/actions/notifier_helper.go.
+ */
+const mergeTrigger = ({ server }: WorkflowSettings) =>
+  server === 'gitea'
+    ? {
+        on: [
+          '# On a push, the server would cancel a deploy in progress.',
+          ON_PULL_REQUEST,
+          '  types: [closed]',
+        ],
+        condition: `${ON_DEFAULT_BRANCH} && (github.event.pull_request.merged || github.event_name == 'workflow_dispatch')`,
+      }
+    : { on: ['push:'], condition: ON_DEFAULT_BRANCH }
 
 const deployWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
   const isReviewed = settings.ci === 'github-review'
+  const trigger = mergeTrigger(settings)
+  const plan: JobSpec = {
+    id: 'plan',
+    minutes: 10,
+    lines: [
+      `if: ${trigger.condition}`,
+      'outputs:',
+      '  kind: ${{ steps.etcd.outputs.plan-kind }}',
+      ...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
+    ],
+    checkout: [LATEST_COMMIT],
+  }
+  const deploy: JobSpec = {
+    id: 'deploy',
+    minutes: 120,
+    lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
+    ...(isReviewed
+      ? {
+          permissions: ['pull-requests: read # to read the plan comment and the reviews'],
+          inputs: { 'expect-plan': 'pull-request' },
+        }
+      : {
+          checkout: [LATEST_COMMIT],
+          inputs: { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+        }),
+  }
   return {
-    about: isReviewed
-      ? [
-          'After a merge, applies the plan that the plan workflow posted on the pull request.',
-          'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
-        ]
-      : [
-          'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
-          settings.server === 'gitea'
-            ? 'That job starts without approval.'
-            : "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
-        ],
+    about: [
+      ...(isReviewed
+        ? [
+            'After a merge, applies the plan that the plan workflow posted on the pull request.',
+            'Fails if the plan is stale, or if no second person with write access approved the pull request after it was posted.',
+          ]
+        : [
+            'Creates a plan after each merge. If there are changes, a second job applies them, or fails if the plan is stale.',
+            settings.server === 'gitea'
+              ? 'That job starts without approval.'
+              : "That job waits for the environment's required reviewers, if any. A pending approval blocks only this workflow.",
+          ]),
+      'A failure opens an issue, which the next successful run closes.',
+    ],
     group: isReviewed ? 'deploy-reviewed' : 'deploy',
-    on: ['push:', ...changeFilters(settings), 'workflow_dispatch:'],
+    on: [...trigger.on, branchFilter(settings), pathFilter(settings), 'workflow_dispatch:'],
+    jobs: [plan, deploy].map((job) => withIssue(settings, job)),
+  }
+}
+
+const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => {
+  // A required check must report on every pull request, and have a name that no other job has.
+  const isRequired = settings.ci === 'github-review'
+  const isDue = isRequired
+    ? "(steps.merge.outputs.changed || steps.merge.outcome == 'failure')"
+    : "steps.merge.outcome != 'skipped'"
+  return {
+    about: [
+      'Plans the result of merging a pull request. Pull requests from forks are skipped.',
+      'Posts the plan as one comment, and updates it on each push.',
+      ...(isRequired
+        ? ['Make this job a required check. It passes if the cluster has no changed files.']
+        : []),
+      `This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
+      ...(settings.server === 'gitea'
+        ? []
+        : ['In a public repository, an Actions policy must allow the pull_request_target event.']),
+    ],
+    group: 'plan/${{ github.event.pull_request.number }}',
+    on: [ON_PULL_REQUEST, branchFilter(settings), ...(isRequired ? [] : [pathFilter(settings)])],
     jobs: [
       {
         id: 'plan',
+        ...(isRequired && { name: `etcd ${settings.cluster} plan` }),
         minutes: 10,
-        lines: [
-          'outputs:',
-          '  kind: ${{ steps.etcd.outputs.plan-kind }}',
-          ...(isReviewed ? [] : ['  digest: ${{ steps.etcd.outputs.plan-digest }}']),
-        ],
-      },
-      {
-        id: 'deploy',
-        minutes: 120,
-        lines: ['needs: plan', "if: needs.plan.outputs.kind != 'none'"],
-        permissions: isReviewed ? ['pull-requests: read # to read the plan comment and the reviews'] : [],
-        before: isReviewed ? [] : ifGitHub(settings, REFUSE_RERUN_STEP),
-        inputs: isReviewed
-          ? { 'expect-plan': 'pull-request', ...TOKEN }
-          : { 'expect-plan': "${{ needs.plan.outputs.digest || 'missing' }}" },
+        lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
+        permissions: ['pull-requests: write # to post the plan'],
+        checkout: [LATEST_COMMIT, "fetch-depth: 0 # includes the pull request's branch"],
+        before: [isRequired ? mergeAndCompareStep(clusterPaths(settings)) : MERGE_STEP],
+        condition: `\${{ !cancelled() && ${isDue} }} # a conflict must withdraw the old plan`,
+        inputs: {
+          config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
+          ...(isRequired && { 'expect-plan': 'pull-request' }),
+          notify: 'comment',
+          ...TOKEN,
+        },
       },
     ],
   }
 }
-
-const planWorkflow = (settings: WorkflowSettings): WorkflowSpec => ({
-  about: [
-    'Plans the result of merging a pull request. Pull requests from forks are skipped.',
-    'Posts the plan as one comment, and updates it on each push.',
-    `This workflow runs from the default branch, with access to secrets, so never execute files in ${PROPOSED}/.`,
-    ...ifGitHub(
-      settings,
-      'In a public repository, an Actions policy must allow the pull_request_target event.',
-    ),
-  ],
-  group: 'plan/${{ github.event.pull_request.number }}',
-  on: [
-    'pull_request_target: # zizmor: ignore[dangerous-triggers] runs no pull request code',
-    ...changeFilters(settings),
-  ],
-  jobs: [
-    {
-      id: 'plan',
-      minutes: 10,
-      lines: ['if: github.event.pull_request.head.repo.full_name == github.repository'],
-      permissions: ['pull-requests: write # to post the plan'],
-      checkout: [
-        'ref: ${{ github.event.repository.default_branch }} # the latest commit, even in a re-run',
-        "fetch-depth: 0 # includes the pull request's branch",
-      ],
-      before: [MERGE_STEP],
-      condition:
-        "${{ !cancelled() && steps.merge.outcome != 'skipped' }} # a conflict must withdraw the old plan",
-      inputs: {
-        config: posix.join(PROPOSED, fromRoot(settings, settings.configPath)),
-        notify: 'comment',
-        ...TOKEN,
-      },
-    },
-  ],
-})
 
 const SCHEDULES = {
   health: {
@@ -251,8 +306,8 @@ const SCHEDULES = {
   },
 } as const
 
-/** One day, plus the hours by which GitHub may delay the nightly backup. */
-const MAX_SNAPSHOT_AGE = '30h'
+/** GitHub can delay the nightly backup by most of a day. */
+const MAX_SNAPSHOT_AGE = '48h'
 
 const scheduledWorkflow = (
   settings: WorkflowSettings,
@@ -268,16 +323,7 @@ const scheduledWorkflow = (
       ...(id === 'backup' ? ["For an off-site copy, see the action's docs/backup.md."] : []),
     ],
     on: [`schedule: [{ cron: '${cron}' }]`, 'workflow_dispatch:'],
-    jobs: [
-      {
-        id,
-        minutes,
-        condition: '${{ !cancelled() }} # a failed checkout must also open the issue',
-        inputs: { ...inputs, notify: 'issue', ...TOKEN },
-        permissions: ['issues: write # to open, update and close the issue'],
-        after: [heartbeatStep(heartbeat)],
-      },
-    ],
+    jobs: [withIssue(settings, { id, minutes, inputs, after: [heartbeatStep(heartbeat)] })],
   }
 }
 

@@ -20,7 +20,15 @@ import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
 const OLDER = '3.5.16'
 const HOSTS = [1, 2, 3]
 const COMMENTS = 'issues/5/comments'
-const EXAMPLES = ['deploy', 'deploy-reviewed', 'plan', 'health', 'health-without-root', 'backup-on-host']
+const EXAMPLES = [
+  'deploy',
+  'deploy-reviewed',
+  'plan',
+  'plan-reviewed',
+  'health',
+  'health-without-root',
+  'backup-on-host',
+]
 
 // docs/workflows.md lists what act cannot show.
 describeOnAct('the examples on nektos/act', () => {
@@ -76,9 +84,9 @@ describeOnAct('the examples on nektos/act', () => {
   }
 
   /** Pushes to the pull request, and returns its head commit. */
-  const push = async (count: string, write: string): Promise<string> => {
+  const push = async (plan: string, count: string, write: string): Promise<string> => {
     const head = await commit('topic', older, { 'etcd-args': `--snapshot-count=${count}` })
-    await run('plan', 'pull_request_target', { payload: pullRequestEvent(head), writes: [write] })
+    await run(plan, 'pull_request_target', { payload: pullRequestEvent(head), writes: [write] })
     const bodies = repository.github.comments.map(({ body }) => body)
     expect(bodies).toEqual([expect.stringContaining(`--snapshot-count=${count}`)])
     expect(bodies[0]).not.toContain(OLDER)
@@ -91,9 +99,10 @@ describeOnAct('the examples on nektos/act', () => {
     github.pulls.push({ number: 5, author: 'ada', head, commit: git('rev-parse', 'HEAD') })
     github.pushes.push({ after: head, by: 'ada' })
     github.permissions = { bob: 'write' }
-    expect((await run('deploy-reviewed', 'push', { passed: false })).log).toContain('pull request #5')
+    await run('deploy-reviewed', 'push', { passed: false, writes: ['POST issues'] })
+    expect(github.issues[0]?.body).toContain('pull request #5')
     github.addReview('bob', 'APPROVED', head)
-    await run('deploy-reviewed', 'push')
+    await run('deploy-reviewed', 'push', { writes: updateOf(1001) })
     for (const host of HOSTS)
       expect(await lab.on(host, 'systemctl cat etcd')).toContain('--snapshot-count=30000')
     expect(await lab.on(1, '/usr/local/bin/etcd --version')).toContain(VERSION)
@@ -108,24 +117,24 @@ describeOnAct('the examples on nektos/act', () => {
     // The upgrade took a snapshot.
     for (const host of HOSTS) await lab.on(host, 'rm -rf /var/backups/etcd')
     await run('health', 'schedule', { passed: false, writes: ['POST issues'] })
-    expect(repository.github.issues[0]?.body).toContain('no recent snapshot')
+    expect(repository.github.issues[1]?.body).toContain('no recent snapshot')
     await run('backup-on-host', 'schedule')
-    await run('health', 'schedule', { writes: updateOf(1001) })
+    await run('health', 'schedule', { writes: updateOf(1002) })
   }
 
   const failAndRecover = async (): Promise<void> => {
     await commit('main', newer, { 'health-timeout': '1s' })
     await lab.on(3, 'systemctl stop etcd')
     await run('health', 'schedule', { passed: false, writes: ['POST issues'] })
-    expect(repository.github.issues[1]?.body).toContain(lab.hosts[2]!.address)
+    expect(repository.github.issues[2]?.body).toContain(lab.hosts[2]!.address)
     await run('health', 'schedule', { passed: false, writes: [] })
     await lab.on(2, 'systemctl stop etcd')
-    await run('health', 'schedule', { passed: false, writes: updateOf(1002) })
+    await run('health', 'schedule', { passed: false, writes: updateOf(1003) })
 
     await commit('main', newer)
     for (const host of [2, 3]) await lab.on(host, 'systemctl start --no-block etcd')
-    await run('health', 'schedule', { writes: updateOf(1002) })
-    expect(repository.github.issues.map(({ state }) => state)).toEqual(['closed', 'closed'])
+    await run('health', 'schedule', { writes: updateOf(1003) })
+    expect(repository.github.issues.map(({ state }) => state)).toEqual(['closed', 'closed', 'closed'])
   }
 
   it(
@@ -133,8 +142,10 @@ describeOnAct('the examples on nektos/act', () => {
     { timeout: 3_600_000 },
     async () => {
       await deployAndUpgrade()
-      await push('20000', `POST ${COMMENTS}`)
-      await merge(await push('30000', `PATCH issues/comments/${repository.github.comments[0]!.id}`))
+      await push('plan', '20000', `POST ${COMMENTS}`)
+      await merge(
+        await push('plan-reviewed', '30000', `PATCH issues/comments/${repository.github.comments[0]!.id}`),
+      )
       await missBackup()
       await failAndRecover()
       await addHealthLogin(lab, HOSTS)

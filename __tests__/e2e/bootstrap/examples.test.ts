@@ -7,6 +7,7 @@ import {
   example,
   filledIn,
   inputsOf,
+  isFleetExample,
   type Job,
   ourSteps,
   workflowsIn,
@@ -72,14 +73,14 @@ describe('the example workflows, run with their own inputs', () => {
 
   it('are all listed in this test file, with every step that uses the action', () => {
     const steps = Object.keys(workflowsIn('docs/examples/'))
+      .filter((path) => !isFleetExample(path))
       .flatMap((path) => /([^/]+)\.yml$/.exec(path)?.[1] ?? [])
-      // It only calls another workflow, which has tests of its own.
-      .filter((name) => name !== 'fleet')
       .flatMap((name) =>
         Object.entries(example(name).jobs).flatMap(([id, job]) => ourSteps(job).map(() => `${name} ${id}`)),
       )
     const tested = [
       ...ONE_JOB.map(([name, id]) => `${name} ${id}`),
+      'plan-reviewed plan',
       'health health',
       'backup-on-host backup',
       // examples-restore.test.ts runs these.
@@ -124,11 +125,14 @@ describe('the example workflows, run with their own inputs', () => {
     expect(done.outputs['changed']).toBe('false')
   })
 
-  it('deploy-reviewed: applies the plan that plan.yml has posted, but only after an approval', async () => {
+  it('deploy-reviewed: applies the plan that plan-reviewed.yml has posted, but only after an approval', async () => {
     const { github, env } = await startJob()
     const use = { version: OLDER, env: { ...env, GITHUB_EVENT_NAME: 'push' } }
     await lab.on(2, 'systemctl disable etcd')
-    await runJob(jobOf('plan', 'plan'), { ...use, env: { ...env, GITHUB_EVENT_NAME: 'pull_request_target' } })
+    await runJob(jobOf('plan-reviewed', 'plan'), {
+      ...use,
+      env: { ...env, GITHUB_EVENT_NAME: 'pull_request_target' },
+    })
     expect(github.comments).toHaveLength(1)
     github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
     github.pushes.push({ after: HEAD, by: 'ada' })
@@ -137,8 +141,11 @@ describe('the example workflows, run with their own inputs', () => {
     expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'change' })
     const refused = await runJob(jobOf('deploy-reviewed', 'deploy'), use)
     expect(refused).toMatchObject({ exitCode: 1, outputs: { changed: 'false' } })
+    expect(github.issues).toMatchObject([{ title: 'etcd production deploy failed', state: 'open' }])
+    expect(github.issues[0]?.body).toMatch(/nobody approved[^]*Next/)
     github.addReview('bob', 'APPROVED', HEAD)
     passed(await runJob(jobOf('deploy-reviewed', 'deploy'), use))
+    expect(github.issues).toMatchObject([{ state: 'closed' }])
     expect(await lab.on(2, 'systemctl is-enabled etcd')).toBe('enabled\n')
   })
 

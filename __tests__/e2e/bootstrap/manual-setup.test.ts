@@ -8,6 +8,7 @@ import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
 import { textOf } from '../../docs/pages.js'
 import { commandsOf, firstFile, workflowsOn } from '../../docs/quick-start.js'
+import { TOKEN } from '../../forge/github-server.js'
 import { type Context, example, inputsOf, type Job, ourSteps } from '../../workflows/workflow.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { passed, shownLog } from '../support/shape.js'
@@ -82,7 +83,11 @@ test('the manual setup ends in a healthy cluster, whose keys the CLI finds', asy
   const release = await releaseInputs()
   const runStep = (id: string, context: Context = {}): Promise<RunResult> => {
     const job = example('deploy').jobs[id]!
-    const asked = inputsOf(ourSteps(job)[0]!, { ...secretsOf(job, github), ...context })
+    const asked = inputsOf(ourSteps(job)[0]!, {
+      ...secretsOf(job, github),
+      'github.token': TOKEN,
+      ...context,
+    })
     return run({ ...release, ...asked, config })
   }
   const plan = await runStep('plan')

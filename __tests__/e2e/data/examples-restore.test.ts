@@ -114,8 +114,13 @@ test(
 for (const name of ['s3', 'gcs', 'azure']) {
   test(`${name} example: restores the file that it uploaded`, { tags: ['long'] }, async () => {
     const { 'cluster-id': confirm = '' } = await backUp(name, name)
-    const asked = { 'inputs.operation': 'restore', 'inputs.confirm': confirm }
-    passed(await runStep(stepsOf(name, 'restore')[0], PRODUCTION, asked))
+    const dispatch = (operation: string, digest = ''): Promise<RunResult> =>
+      runStep(stepsOf(name, 'restore')[0], PRODUCTION, {
+        'inputs.operation': operation,
+        'inputs.digest': digest,
+        'inputs.confirm': confirm,
+      })
+    passed(await dispatch('restore', outputsOf(await dispatch('plan-restore'))['plan-digest']))
     expect(await valueOn(PRODUCTION)).toBe(name)
   })
 }

@@ -57,6 +57,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
         (await lab.on(HOST_OF.staging, 'systemctl cat etcd')).includes('20000')
 
       for (const name of NAMES) await init(name)
+      await repository.commit('main', {})
       for (const name of NAMES) {
         const run = await start(name, '', 'push')
         expect(run.jobs, run.log).toEqual({ plan: 'success', deploy: 'success' })
@@ -69,7 +70,6 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       file.setIn(['clusters', 'staging', 'etcd-args'], ['--snapshot-count=20000'])
       file.setIn(['clusters', 'staging', 'allow-downtime'], true)
       file.setIn(['clusters', 'canary', 'health-timeout'], '1s')
-      await repository.commit('main', {})
       repository.git('branch', 'topic')
       const head = await repository.commit('topic', { 'etcd-clusters.yml': String(file) })
       const propose = (from: string) =>
@@ -80,7 +80,7 @@ describeOnAct('the workflows that init writes, on nektos/act', () => {
       expect(proposed.summaryOf('plan')).toContain('20000')
       expect(await isTuned()).toBe(false)
 
-      await repository.write({ 'etcd-clusters.yml': String(file) })
+      repository.git('merge', 'topic')
       const merged = await start('staging', '', 'push')
       expect(merged.jobs, merged.log).toEqual({ plan: 'success', deploy: 'success' })
       expect(await isTuned()).toBe(true)

@@ -25,7 +25,7 @@ const STAND_INS: Readonly<Record<string, { inputs: readonly string[]; script: st
         mkdir -p "$IN_path" && cp -R "$HOME/action/." "$IN_path"
       else
         [ "$IN_fetch_depth" = 0 ] || depth=--depth=1
-        git clone --quiet $depth --branch "$IN_ref" "file://$HOME/repository" .
+        git clone --quiet $depth --branch "\${IN_ref#refs/heads/}" "file://$HOME/repository" .
       fi`,
   },
   'upload-artifact': {
@@ -83,12 +83,11 @@ export const describeOnAct = (title: string, tests: () => void): void => {
 }
 
 export const pullRequestEvent = (sha: string, from = 'org/repo'): object => ({
-  repository: { default_branch: 'main' },
   pull_request: { number: 5, base: { ref: 'main' }, head: { sha, repo: { full_name: from } } },
 })
 
 /** act ignores environments, and its schema lacks this key: https://github.com/nektos/act/issues/6086 */
-const withoutDeploymentKey = (workflow: string): string =>
+export const withoutDeploymentKey = (workflow: string): string =>
   workflow.replace(/(?:,|\n *) deployment: false/g, '')
 
 /** A line of act's log as JSON. */
@@ -152,7 +151,7 @@ export const repositoryOnAct = async (): Promise<Repository> => {
       await writeBelow(home, {
         'workflow.yml': withoutDeploymentKey(text),
         'secrets.yml': stringify({ ...secrets, GITHUB_TOKEN: TOKEN }),
-        'event.json': JSON.stringify(payload),
+        'event.json': JSON.stringify({ repository: { default_branch: 'main' }, ...payload }),
       })
       const texts = textOf(FLEET) + text
       const foreign = new Set(texts.match(/(?<=uses: actions\/)\S+/g))

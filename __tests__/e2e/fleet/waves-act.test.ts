@@ -6,9 +6,18 @@ import { stringify } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { textOf } from '../../workflows/workflow.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
-import { describeOnAct, type Repository, repositoryOnAct, type WorkflowRun } from './runner.js'
+import {
+  describeOnAct,
+  type Repository,
+  repositoryOnAct,
+  withoutDeploymentKey,
+  type WorkflowRun,
+} from './runner.js'
 
 const CALLER = '.github/workflows/fleet.yml'
+/** The same caller for the published workflow, as in the repositories of its own organization. */
+const CALLER_OF_PUBLISHED = '.github/workflows/published.yml'
+const JOBS = '.github/workflows/fleet-jobs.yml'
 /** One member each. The waves are 1 and 7, so that those between them are empty. */
 const HOST_OF = { canary: 1, staging: 2, production: 3 } as const
 type Name = keyof typeof HOST_OF
@@ -25,8 +34,11 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
     await resetHosts(lab, Object.values(HOST_OF))
     inputs = await lab.inputs([1], VERSION)
     repository = await repositoryOnAct()
+    const example = textOf('docs/examples/fleet.yml')
     await repository.write({
-      [CALLER]: textOf('docs/examples/fleet.yml'),
+      [CALLER]: example,
+      [JOBS]: withoutDeploymentKey(textOf('docs/examples/fleet-jobs.yml')),
+      [CALLER_OF_PUBLISHED]: example.replace(`./${JOBS}`, `your-org/etcd-deploy/${CALLER}@v1`),
       'ca.pem': inputs['ca-cert']!,
       known_hosts: inputs['ssh-known-hosts']!,
     })
@@ -34,7 +46,7 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
 
   afterAll(() => repository.remove())
 
-  const describeClusters = (more: Partial<Record<Name | 'defaults', object>> = {}): Promise<void> => {
+  const describeClusters = (more: Partial<Record<Name | 'defaults', object>> = {}): Promise<string> => {
     const cluster = (name: Name) => ({ hosts: [lab.hosts[HOST_OF[name] - 1]!.address], ...more[name] })
     const file = {
       defaults: {
@@ -53,12 +65,12 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
         staging: cluster('staging'),
       },
     }
-    return repository.write({ 'etcd-clusters.yml': stringify(file) })
+    return repository.commit('main', { 'etcd-clusters.yml': stringify(file) })
   }
 
-  const start = (event: string, chosen?: { operation: string; cluster?: string }) =>
+  const start = (event: string, chosen?: { operation: string; cluster?: string }, caller = CALLER) =>
     repository.run(
-      CALLER,
+      caller,
       event,
       { inputs: chosen },
       { SSH_PRIVATE_KEY: inputs['ssh-private-key']!, CA_KEY: inputs['ca-key']! },
@@ -142,7 +154,11 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
 
   /** A cluster that already matches the file needs no approval. */
   const skipWhatIsDone = async (): Promise<void> => {
-    const run = await start('workflow_dispatch', { operation: 'deploy', cluster: 'staging' })
+    const run = await start(
+      'workflow_dispatch',
+      { operation: 'deploy', cluster: 'staging' },
+      CALLER_OF_PUBLISHED,
+    )
     expect(run.passed, run.log).toBe(true)
     expect(Object.keys(run.jobs)).toEqual(['clusters', 'each staging', 'plans', 'overview'])
     expect(overviewOf(run)).toMatchObject([{ Cluster: 'staging', Drift: 'none' }])
@@ -182,7 +198,9 @@ describeOnAct('the workflow for fleets on nektos/act', () => {
         { length },
         (_, at) => [`c${at}`, { wave: at + 1, hosts: hosts(at) }] as const,
       )
-      await repository.write({ 'etcd-clusters.yml': stringify({ clusters: Object.fromEntries(clusters) }) })
+      await repository.commit('main', {
+        'etcd-clusters.yml': stringify({ clusters: Object.fromEntries(clusters) }),
+      })
       const run = await start('push')
       expect(run.jobs, run.log).toEqual({ clusters: 'failure' })
       expect(run.log).toContain(words)

@@ -35,6 +35,11 @@ default:
   extends: [.cluster, .change]
   environment: etcd-$CLUSTER
   resource_group: etcd-$CLUSTER
+  hooks:
+    # A retry or a late start must not undo later commits. Hooks run where the runner has git.
+    pre_get_sources_script:
+      - git ls-remote "$CI_REPOSITORY_URL" "refs/heads/$CI_DEFAULT_BRANCH" | grep "^$CI_COMMIT_SHA" ||
+        { echo 'This is not the latest commit. Use the newest pipeline.'; exit 1; }
   script:
     - digest=$(sed -n 's/^ETCD_DEPLOY_OUTPUT_PLAN_DIGEST=//p' "reports/$CLUSTER/plan/etcd-deploy.env")
     - etcd-deploy deploy "$CLUSTER" --expect-plan "$digest" --results-dir "reports/$CLUSTER/deploy"
