@@ -14923,4 +14923,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bbf80df2c7feeace7fbc9ee319e2a9d5b3de9ff82310c73deaa44aff1f412204') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');

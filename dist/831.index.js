@@ -2069,7 +2069,7 @@ const notificationIfKilled = (inputs) => {
 		? { kind: 'comment', ...target.about, digest: '', markdown: `**No plan:** the ${why}` }
 		: { kind: 'issue', ...target.about, problem: { fingerprint: 'unfinished', markdown: `The ${why}` } };
 };
-const notificationOf = (inputs, outcome) => {
+const notificationOf = (inputs, outcome, errorText = '') => {
 	const target = describeTarget(inputs);
 	if (target === undefined)
 		return undefined;
@@ -2090,7 +2090,7 @@ const notificationOf = (inputs, outcome) => {
 	// Maintenance is no recovery either, so an open issue stays open.
 	if (isPlannedOutage(outcome))
 		return undefined;
-	return { kind: 'issue', ...about, problem: describeProblem(outcome) };
+	return { kind: 'issue', ...about, problem: describeProblem(outcome, errorText) };
 };
 const isPlannedOutage = ({ verdict, cancelled }) => verdict !== undefined &&
 	!cancelled &&
@@ -2100,21 +2100,23 @@ const isPlannedOutage = ({ verdict, cancelled }) => verdict !== undefined &&
 const howToApply = (digest) => `**To apply this plan,** have someone who did not push this commit approve the pull request, and merge it. The plan's digest is \`${digest}\`.\n\n`;
 const UNREADABLE_FILE = '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n';
 const planWord = ({ operation }) => (0,operations/* isPlanOnly */.Mr)(operation) ? operation : 'plan';
-const describeProblem = (outcome) => {
+const describeProblem = (outcome, errorText) => {
 	const outputs = (0,report_outputs/* renderOutputs */.$)(outcome);
 	const findings = JSON.parse(outputs.findings);
 	const labelOf = ({ severity, kind, member }) => `${severity} ${kind} ${member}`.trim();
 	// Messages contain measurements, and other runs come and go, so neither is compared.
 	const labels = [...new Set(findings.filter(({ kind }) => kind !== 'maintenance').map(labelOf))].sort();
-	const text = [outputs.failure, ...findings.map((finding) => `${labelOf(finding)}: ${finding.message}`)];
+	const isInError = ({ severity, kind }) => severity === 'error' || outcome.failure?.kinds?.includes(kind) === true;
+	const listed = findings.map((one) => `  - ${labelOf(one)}${isInError(one) ? '' : `: ${one.message}`}`);
+	const text = [`Error: ${errorText}`, ...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : [])];
 	return {
 		// Without findings, the cluster ID distinguishes a missed backup from an unreachable cluster.
 		fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
 		// In a code block, text from hosts cannot mention anyone or add Markdown.
-		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* visible */.RK)(text.join('\n\n')).split('\n').flatMap(fold))], MAX_ISSUE_BYTES),
+		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* visible */.RK)(text.join('\n')).split('\n').flatMap(fold))], MAX_ISSUE_BYTES),
 	};
 };
-const fold = (line) => line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? [''];
+const fold = (line) => (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map((part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`);
 
 ;// CONCATENATED MODULE: ./src/run/forge.ts
 
@@ -2140,11 +2142,11 @@ const prepareNotification = (ci, inputs) => {
 	if (notification)
 		ci.state(port/* STATE */.c4.notification, JSON.stringify(notification));
 };
-const sendNotification = async (ci, inputs, outcome, cancel) => {
+const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 	if (inputs.read('notify') === '')
 		return;
 	try {
-		const notification = notificationOf(inputs, outcome);
+		const notification = notificationOf(inputs, outcome, errorText);
 		ci.state(port/* STATE */.c4.notification, JSON.stringify(notification ?? {}));
 		if (notification === undefined && isPlannedOutage(outcome))
 			ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.');
@@ -2369,16 +2371,17 @@ const main = async (commandLine) => {
 		clusterName: source.cluster?.name,
 	});
 	const redacted = (0,report_redact/* redactAll */.$I)(outcome, job.keeper);
+	const errorText = failure === undefined ? undefined : (0,error_layout/* layOutError */.B)(failure, redact, commandFor);
 	const outputs = await publishOutcome(ci, redacted, {
 		folder: place.resultsDir,
 		withSummary: (0,read/* wantsSummary */.ui)(source.read),
-		errorText: failure === undefined ? undefined : (0,error_layout/* layOutError */.B)(failure, redact, commandFor),
+		errorText,
 		commandFor,
 	});
 	// The outcome is reported, even if the step is killed while it waits for the API.
 	ci.state(port/* STATE */.c4.finished, 'true');
 	if (system === 'github') {
-		await sendNotification(ci, source, redacted, signal);
+		await sendNotification(ci, source, redacted, errorText, signal);
 		await failIfApprovalIsVoid(ci, source, redacted, { signal, redact });
 	}
 	annotations.end();
@@ -41154,4 +41157,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bbf80df2c7feeace7fbc9ee319e2a9d5b3de9ff82310c73deaa44aff1f412204') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -86,16 +86,17 @@ export const main = async (commandLine: CommandLine): Promise<void> => {
     clusterName: source.cluster?.name,
   })
   const redacted = redactAll(outcome, job.keeper)
+  const errorText = failure === undefined ? undefined : layOutError(failure, redact, commandFor)
   const outputs = await publishOutcome(ci, redacted, {
     folder: place.resultsDir,
     withSummary: wantsSummary(source.read),
-    errorText: failure === undefined ? undefined : layOutError(failure, redact, commandFor),
+    errorText,
     commandFor,
   })
   // The outcome is reported, even if the step is killed while it waits for the API.
   ci.state(STATE.finished, 'true')
   if (system === 'github') {
-    await sendNotification(ci, source, redacted, signal)
+    await sendNotification(ci, source, redacted, errorText, signal)
     await failIfApprovalIsVoid(ci, source, redacted, { signal, redact })
   }
   annotations.end()

@@ -1,15 +1,19 @@
 import { marked } from 'marked'
 import { describe, expect, it } from 'vitest'
+import { knownSignal } from '../../src/health/signal.js'
 import { reportedVerdict } from '../../src/health/verdict.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
+import { layOutError } from '../../src/report/error-layout.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { clusterNames, type GivenInputs, notificationOf } from '../../src/run/ending/notification.js'
+import { unhealthyFailure } from '../../src/run/health/failure.js'
 import { good, unhealthy, withEndpoint } from '../cluster/answers.fixture.js'
 import { TOKEN } from '../forge/github-server.js'
 import { verdictOn } from '../health/signals.fixture.js'
 import type { Texts } from '../inputs/setting.js'
 import { outcome, rollPlan } from '../report/samples.js'
+import { healthRun } from './health-run.fixture.js'
 
 const FILE = parseClustersFile('etcd-clusters.yml', 'clusters: { production: { hosts: 10.0.0.1 } }')
 const given = (texts: Texts, more: Partial<GivenInputs> = {}): GivenInputs => ({
@@ -29,8 +33,8 @@ const failedCheck = (answers = down(1), otherRun?: { operation: string }): Outco
     failure: { what: 'it failed' },
     verdict: reportedVerdict(verdictOn({ otherRun }, answers)),
   })
-const problemOf = (result: Outcome) => {
-  const notification = notificationOf(HEALTH, result)
+const problemOf = (result: Outcome, errorText = result.failure?.what) => {
+  const notification = notificationOf(HEALTH, result, errorText)
   return notification?.kind === 'issue' ? notification.problem : undefined
 }
 
@@ -103,6 +107,25 @@ describe('the problem that an alert issue reports', () => {
     ['the check failed for another reason', good],
   ])('is reported during maintenance if %s', (_, answers) => {
     expect(problemOf(failedCheck(answers, { operation: 'deploy' }))?.markdown).toContain('it failed')
+  })
+
+  it("has the log's lines for the cause and the next step, and states each finding once", () => {
+    const verdict = verdictOn({ members: [{ settingRisks: knownSignal(['a risk']) }] }, down(1))
+    const failure = unhealthyFailure(healthRun({}), verdict, 0)
+    const failed = outcome({ failure: failure.facts, verdict: reportedVerdict(verdict) })
+    expect(problemOf(failed, layOutError(failure, String))?.markdown).toMatchInlineSnapshot(`
+      "\`\`\`text
+      Error: the cluster is not healthy.
+        Cause: etcd-10.0.0.2 (https://10.0.0.2:2379) is unhealthy: context deadline exceeded.
+        State: 2 of 3 endpoints are healthy.
+        Next:  check systemctl status and journalctl of the members named here.
+
+      Findings:
+        - error down etcd-10.0.0.2
+        - warning settings etcd-10.0.0.1: etcd-10.0.0.1: a risk
+      \`\`\`
+      "
+    `)
   })
 
   it("shows a host's text in one code block of bounded size", () => {

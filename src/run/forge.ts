@@ -40,11 +40,12 @@ export const sendNotification = async (
   ci: Ci,
   inputs: GivenInputs,
   outcome: Outcome,
+  errorText: string | undefined,
   cancel: AbortSignal,
 ): Promise<void> => {
   if (inputs.read('notify') === '') return
   try {
-    const notification = notificationOf(inputs, outcome)
+    const notification = notificationOf(inputs, outcome, errorText)
     ci.state(STATE.notification, JSON.stringify(notification ?? {}))
     if (notification === undefined && isPlannedOutage(outcome))
       ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.')

@@ -62,8 +62,15 @@ export const notificationIfKilled = (inputs: GivenInputs): Notification | undefi
     : { kind: 'issue', ...target.about, problem: { fingerprint: 'unfinished', markdown: `The ${why}` } }
 }
 
-/** `outcome` must be redacted already. Returns undefined if there is nothing to report. */
-export const notificationOf = (inputs: GivenInputs, outcome: Outcome): Notification | undefined => {
+/**
+ * `errorText` is the failure as the log shows it. It and `outcome` must be redacted already. Returns
+ * undefined if there is nothing to report.
+ */
+export const notificationOf = (
+  inputs: GivenInputs,
+  outcome: Outcome,
+  errorText = '',
+): Notification | undefined => {
   const target = describeTarget(inputs)
   if (target === undefined) return undefined
   const { about } = target
@@ -85,7 +92,7 @@ export const notificationOf = (inputs: GivenInputs, outcome: Outcome): Notificat
   if (failure === undefined) return { kind: 'issue', ...about }
   // Maintenance is no recovery either, so an open issue stays open.
   if (isPlannedOutage(outcome)) return undefined
-  return { kind: 'issue', ...about, problem: describeProblem(outcome) }
+  return { kind: 'issue', ...about, problem: describeProblem(outcome, errorText) }
 }
 
 /** A run that failed without an error finding has another cause, such as a missed backup. */
@@ -108,24 +115,30 @@ const planWord = ({ operation }: Outcome): Outcome['operation'] =>
 
 type ListedFinding = Readonly<Record<'severity' | 'kind' | 'member' | 'message', string>>
 
-const describeProblem = (outcome: Outcome) => {
+const describeProblem = (outcome: Outcome, errorText: string) => {
   const outputs = renderOutputs(outcome)
   const findings = JSON.parse(outputs.findings) as readonly ListedFinding[]
   const labelOf = ({ severity, kind, member }: ListedFinding): string =>
     `${severity} ${kind} ${member}`.trim()
   // Messages contain measurements, and other runs come and go, so neither is compared.
   const labels = [...new Set(findings.filter(({ kind }) => kind !== 'maintenance').map(labelOf))].sort()
-  const text = [outputs.failure, ...findings.map((finding) => `${labelOf(finding)}: ${finding.message}`)]
+  const isInError = ({ severity, kind }: ListedFinding): boolean =>
+    severity === 'error' || outcome.failure?.kinds?.includes(kind) === true
+  const listed = findings.map((one) => `  - ${labelOf(one)}${isInError(one) ? '' : `: ${one.message}`}`)
+  const text = [`Error: ${errorText}`, ...(listed.length > 0 ? ['', 'Findings:', ...new Set(listed)] : [])]
   return {
     // Without findings, the cluster ID distinguishes a missed backup from an unreachable cluster.
     fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
     // In a code block, text from hosts cannot mention anyone or add Markdown.
     markdown: layOut(
-      [codeBlock('text', visible(text.join('\n\n')).split('\n').flatMap(fold))],
+      [codeBlock('text', visible(text.join('\n')).split('\n').flatMap(fold))],
       MAX_ISSUE_BYTES,
     ),
   }
 }
 
-/** Code blocks do not wrap. */
-const fold = (line: string): readonly string[] => line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']
+/** Code blocks do not wrap. The rest of a long line is indented like the text after a label. */
+const fold = (line: string): readonly string[] =>
+  (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map(
+    (part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`,
+  )

@@ -1,4 +1,4 @@
-/** A check without root or with `endpoints` has a login that can repair nothing, so its advice names another. */
+/** The login of a check without root or with `endpoints` can repair nothing, so its advice names another. */
 import { Failure, type Problem } from '../../failure.js'
 import type { SignalSource } from '../../health/signals.js'
 import type { HealthVerdict } from '../../health/verdict.js'
