@@ -1,4 +1,5 @@
 import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
+import { withChangesOfRun } from './ending/state-of-run.js'
 import { health, healthWithoutWaiting } from './health/health.js'
 import { loadDeploy } from './lazy.js'
 import { loadExecutors } from './load-executors.js'
@@ -38,5 +39,7 @@ export const performOperation = (run: Run, { operation, mode }: Asked): Promise<
   const modes: Readonly<Partial<Record<Mode, Work>>> = WORK[operation]
   const work = modes[mode]
   if (work === undefined) throw new Error(`${operation} has no mode ${mode}`)
-  return work(run)
+  return work(run).catch((error: unknown) => {
+    throw withChangesOfRun(error, run.progress)
+  })
 }

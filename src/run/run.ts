@@ -31,6 +31,8 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   hasInvalidInput?: true
   /** The stages that change a host and were begun, in order. */
   begunStages?: readonly Stage[]
+  /** The members whose unconfirmed change from an earlier run was rolled back. */
+  undone?: readonly string[]
   /** The checks that were left out on the way. Each later verdict names them. */
   leftOut?: readonly string[]
   /** The attempts of a health check that reached no host. */

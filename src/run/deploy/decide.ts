@@ -55,7 +55,8 @@ export const decideNextStep = (
   const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
   const leftovers = stagesBeforeReplan(plan.stages)
   if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
-    // The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+    // This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. Leaving
+    // it to a host's timer is no alternative, because the last member of a minor upgrade cannot go back.
     for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
     run.ci.info('the rest is planned after that')
     return decision

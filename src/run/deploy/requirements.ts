@@ -95,8 +95,7 @@ export const requireCaInputs = (
   ].filter((problem) => problem !== undefined)
   if (problems.length === 0) return
   if (!progress.changed) progress.hasInvalidInput = true
-  const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host'
-  throw new Failure(invalidInputFacts(problems.length, problems, state))
+  throw new Failure(invalidInputFacts(problems.length, problems, describeStateBeforeStep()))
 }
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {

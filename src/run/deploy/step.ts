@@ -91,6 +91,7 @@ export const newStepApplier = (): ApplyStep => {
       const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched }
       await applyStep(run, { ...hosts, plan, stages, verify: checks.verify })
     }
+    run.progress.undone = undone
     run.progress.applied = [...(run.progress.applied ?? []), ...stages]
     return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length }
   }

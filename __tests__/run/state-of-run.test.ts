@@ -1,0 +1,70 @@
+import { beforeEach, expect, it, vi } from 'vitest'
+import { Failure } from '../../src/failure.js'
+import type { Stage } from '../../src/plan/stage.js'
+import { decideNextStep } from '../../src/run/deploy/decide.js'
+import { failureBeforeAnyChange } from '../../src/run/locate/search.js'
+import { performOperation } from '../../src/run/operations.js'
+import type { Progress, Run } from '../../src/run/run.js'
+import * as w from '../plan/world.js'
+
+const { deploy } = vi.hoisted(() => ({ deploy: vi.fn<(run: Run) => void>() }))
+vi.mock('../../src/run/lazy.js', async (original) => ({
+  ...(await original<object>()),
+  loadDeploy: () => Promise.resolve({ deploy }),
+}))
+beforeEach(() => void deploy.mockReset())
+
+const [first, second] = w.names as [string, string]
+const stage = (kind: 'revert-leftovers' | 'start', ...members: string[]): Stage => ({
+  kind,
+  items: members.map((member) => ({ member, reason: '' })),
+})
+
+/** Returns the state that a deploy reports if `fail` ends it after `work`. */
+const stateAfter = async (work: Partial<Progress>, fail: (run: Run) => unknown) => {
+  const desired = { ...w.desired, expectPlan: 'ab' }
+  const ci = { info: () => {}, warning: () => {} }
+  const run = {
+    ci,
+    inputs: { desired },
+    given: desired,
+    progress: { ...work },
+    startedAt: w.now,
+  } as unknown as Run
+  deploy.mockImplementation(fail)
+  const error: unknown = await performOperation(run, desired).catch((thrown: unknown) => thrown)
+  expect(error).toBeInstanceOf(Failure)
+  return (error as Failure).facts.state
+}
+
+const refuseDigest = (run: Run) => decideNextStep(run, w.convergedWorld)
+const refusePlan = (run: Run) =>
+  decideNextStep(run, w.world(w.hostsOf(w.runningHost, w.bareHost, w.bareHost)))
+const failToFindMember = () => {
+  throw failureBeforeAnyChange({ what: 'no etcd was found' })
+}
+
+it.each([
+  ['a refused digest', refuseDigest],
+  ['a refused plan', refusePlan],
+  ['a failed search for the members', failToFindMember],
+])('%s reports that no host was changed only if that is true of the whole run', async (_, fail) => {
+  expect(await stateAfter({}, fail)).toBe('nothing was changed on any host')
+  expect(await stateAfter({ begunStages: [stage('revert-leftovers', first)] }, fail)).toBe(
+    `this run confirmed the change that an earlier run left unconfirmed on ${first}; nothing else was changed`,
+  )
+})
+
+it('a failure lists what the run has confirmed, rolled back and applied before it', async () => {
+  const begunStages = [stage('revert-leftovers', first, second), stage('start', second)]
+  expect(await stateAfter({ begunStages, undone: [second] }, failToFindMember)).toMatchInlineSnapshot(
+    `"this run confirmed the change that an earlier run left unconfirmed on etcd-10.0.0.1; this run rolled back the change that an earlier run left unconfirmed on etcd-10.0.0.2; this run has applied: start etcd-10.0.0.2; nothing else was changed"`,
+  )
+})
+
+it('a failure keeps a state that describes the changes itself', async () => {
+  const fail = () => {
+    throw new Failure({ what: 'it did not start', state: 'it was rolled back' })
+  }
+  expect(await stateAfter({ begunStages: [stage('start', first)] }, fail)).toBe('it was rolled back')
+})
