@@ -2564,6 +2564,8 @@ const finishTurns = (items, context, afterEach) => {
 var restore = __webpack_require__(30132);
 // EXTERNAL MODULE: ./src/host/roll.ts
 var roll = __webpack_require__(33411);
+// EXTERNAL MODULE: ./src/host/stored-snapshots.ts
+var stored_snapshots = __webpack_require__(219);
 // EXTERNAL MODULE: ./src/host/temporary.ts
 var temporary = __webpack_require__(69097);
 // EXTERNAL MODULE: ./src/plan/stages/planners.ts + 9 modules
@@ -3130,8 +3132,6 @@ const PREPARATIONS = {
 
 // EXTERNAL MODULE: ./src/cluster/data/restore-record.ts
 var restore_record = __webpack_require__(71959);
-// EXTERNAL MODULE: ./src/host/stored-snapshots.ts
-var stored_snapshots = __webpack_require__(219);
 // EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
 // EXTERNAL MODULE: ./src/observe/ask.ts
@@ -8107,6 +8107,9 @@ const commitRestore = async (items, context) => {
 };
 const startRestoredMembers = async (items, context) => {
 	const [{ record }, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
+	// A committed restore no longer reads its snapshot. Once the members have started, no run has to continue
+	// the restore, so a later step might never lift the protection.
+	await awaitOnEachHost(context, hosts, ({ site }) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, context.desired.snapshot.dir));
 	const inTurn = newStartQueue(context);
 	await awaitOnEachHost(context, hosts, async (host) => {
 		const opened = restoreRecordFor(context, host.member.name, 'open');
@@ -8148,7 +8151,6 @@ const waitAndReportDowntime = async (context, hosts) => {
 };
 const finishRestore = async (items, context) => {
 	const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	await awaitOnEachHost(context, hosts, ({ site }) => (0,stored_snapshots/* unprotectSnapshots */.sS)(site, context.desired.snapshot.dir));
 	await awaitOnEachHost(context, hosts, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'done')));
 };
 const undoRestore = async (context, error) => {
@@ -8561,6 +8563,7 @@ const confirmSwitch = async (context, host) => {
 
 
 
+
 const CLEANUP_AFTER_CANCEL_MS = 1200;
 const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
 	try {
@@ -8653,6 +8656,7 @@ const EXECUTORS = {
 };
 const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
 	const isRestoring = observed.hosts.some(({ restoring }) => restoring);
+	const endsRestore = !isRestoring && observed.hosts.some(({ hasNewData }) => hasNewData);
 	await Promise.allSettled(cleanupSites.flatMap((site) => {
 		const host = observed.hosts.find(({ member }) => member === site.member);
 		// A step that moves a member has the new layout, but the leftovers may be in the old one.
@@ -8665,6 +8669,7 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
 		return [
 			...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
 			...(host?.hasNewData && !isRestoring ? [(0,restore/* discardUnrecordedData */.MO)(site)] : []),
+			...(endsRestore ? [(0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir)] : []),
 		];
 	}));
 };
@@ -13086,4 +13091,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -325,8 +325,7 @@ const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
 		return;
 	if (!progress.changed)
 		progress.hasInvalidInput = true;
-	const state = progress.changed ? 'the earlier steps are done' : 'nothing was changed on any host';
-	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, state));
+	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, (0,blocked/* describeStateBeforeStep */.OE)()));
 };
 const needsSigner = (inputs, hosts, stages) => {
 	const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
@@ -665,6 +664,7 @@ const newStepApplier = () => {
 			const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
 			await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
 		}
+		run.progress.undone = undone;
 		run.progress.applied = [...(run.progress.applied ?? []), ...stages];
 		return { run, sites, observed, checks, wasCleanup: stages.length < plan.stages.length };
 	};
@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -412,8 +412,8 @@ __webpack_require__.d(__webpack_exports__, {
   performDescribed: function() { return /* binding */ performDescribed; }
 });
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
-var operations = __webpack_require__(54236);
+// EXTERNAL MODULE: ./src/run/operations.ts + 9 modules
+var operations = __webpack_require__(89394);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -1772,4 +1772,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');

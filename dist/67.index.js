@@ -761,7 +761,8 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
 	const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
 	const leftovers = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
 	if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
-		// The hosts would revert these by themselves, so it needs no approval. The plan after it counts.
+		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. Leaving
+		// it to a host's timer is no alternative, because the last member of a minor upgrade cannot go back.
 		for (const { title, reason } of (0,report_steps/* stageLines */.io)(leftovers))
 			run.ci.info(`${title}: ${reason}`);
 		run.ci.info('the rest is planned after that');
@@ -1327,4 +1328,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2205,8 +2205,8 @@ const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 	return Object.freeze({ ...inputs, desired: Object.freeze({ ...desired, expectPlan: result.digest }) });
 };
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
-var run_operations = __webpack_require__(54236);
+// EXTERNAL MODULE: ./src/run/operations.ts + 9 modules
+var run_operations = __webpack_require__(89394);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/runner/archive.ts + 2 modules
@@ -34909,7 +34909,7 @@ const readUnits = (sessions, desired, unitDir = _cluster_places_js__WEBPACK_IMPO
 
 /***/ }),
 
-/***/ 54236:
+/***/ 89394:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -34917,6 +34917,46 @@ const readUnits = (sessions, desired, unitDir = _cluster_places_js__WEBPACK_IMPO
 __webpack_require__.d(__webpack_exports__, {
   R: function() { return /* binding */ performOperation; }
 });
+
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/stage.ts
+var stage = __webpack_require__(74445);
+// EXTERNAL MODULE: ./src/report/steps.ts
+var steps = __webpack_require__(70021);
+;// CONCATENATED MODULE: ./src/run/ending/state-of-run.ts
+/*
+ * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
+ * no host was changed is verified here, against the record that also sets the output `changed`.
+ */
+
+
+
+
+const withChangesOfRun = (error, { begunStages = [], undone = [] }) => {
+	const noChange = (0,blocked/* describeStateBeforeStep */.OE)();
+	const state = error instanceof failure/* Failure */.HR ? error.facts.state : undefined;
+	if (!(error instanceof failure/* Failure */.HR) || begunStages.length === 0 || !state?.includes(noChange))
+		return error;
+	const changes = describeChanges(begunStages, undone).join('; ');
+	return error.withFacts({ state: state.replace(noChange, () => `${changes}; nothing else was changed`) });
+};
+const describeChanges = (stages, undone) => {
+	const left = (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers');
+	const settled = (verb, members) => members.length === 0
+		? []
+		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
+	const { changes } = (0,steps/* foldHousekeeping */.Fk)((0,steps/* stageLines */.io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
+	return [
+		...settled('confirmed', [...new Set(left)].filter((member) => !undone.includes(member))),
+		...settled('rolled back', undone),
+		...(changes.length === 0
+			? []
+			: [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),
+	];
+};
 
 // EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
@@ -34930,8 +34970,6 @@ var users = __webpack_require__(46501);
 var api_etcdctl = __webpack_require__(50322);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
-// EXTERNAL MODULE: ./src/failure.ts
-var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
 // EXTERNAL MODULE: ./src/host/network.ts
@@ -35486,6 +35524,7 @@ var load_executors = __webpack_require__(27690);
 
 
 
+
 const lazily = (load, name) => async (run) => (await load())[name](run);
 const DEPLOY = { plan: lazily(lazy/* loadDeploy */.u, 'showDeployPlan'), do: lazily(lazy/* loadDeploy */.u, 'deploy') };
 const inBothModes = (work) => ({ plan: work, do: work });
@@ -35509,7 +35548,9 @@ const performOperation = (run, { operation, mode }) => {
 	const work = modes[mode];
 	if (work === undefined)
 		throw new Error(`${operation} has no mode ${mode}`);
-	return work(run);
+	return work(run).catch((error) => {
+		throw withChangesOfRun(error, run.progress);
+	});
 };
 
 
@@ -41157,4 +41198,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '966cdcc1b51094617090536b9e0463771e25e1f87cb3f4c204437b440bb108b4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,6 +1,7 @@
 import { finishTurns } from './stages/finish-turns.js'
 import { discardUnrecordedData } from '../host/restore.js'
 import { clearStaged } from '../host/roll.js'
+import { unprotectSnapshots } from '../host/stored-snapshots.js'
 import { removeTemporary } from '../host/temporary.js'
 import type { Stage, StageItems, StageKind, StageOf } from '../plan/stage.js'
 import { type Chapter, chaptersOf, type StageKindOf, STAGES, touchedBy } from '../plan/stages/planners.js'
@@ -154,8 +155,9 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
 
 /**
  * Removes what a dead run has left on the hosts: staged and temporary files, an idle rollback unit, and new
- * data for a restore that never began. The files may hold a key or a snapshot. No member uses them, so the
- * removal does not count as a change. Errors are ignored: the next run tries again.
+ * data for a restore that never began, with the protection of its snapshot. The files may hold a key or a
+ * snapshot. No member uses them, so the removal does not count as a change. Errors are ignored: the next run
+ * tries again.
  */
 export const removeAbandonedFiles = async ({
   desired,
@@ -163,6 +165,7 @@ export const removeAbandonedFiles = async ({
   cleanupSites,
 }: ApplyContext): Promise<void> => {
   const isRestoring = observed.hosts.some(({ restoring }) => restoring)
+  const endsRestore = !isRestoring && observed.hosts.some(({ hasNewData }) => hasNewData)
   await Promise.allSettled(
     cleanupSites.flatMap((site) => {
       const host = observed.hosts.find(({ member }) => member === site.member)
@@ -175,6 +178,7 @@ export const removeAbandonedFiles = async ({
       return [
         ...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
         ...(host?.hasNewData && !isRestoring ? [discardUnrecordedData(site)] : []),
+        ...(endsRestore ? [unprotectSnapshots(site, desired.snapshot.dir)] : []),
       ]
     }),
   )

@@ -14,6 +14,17 @@ type Texts = Readonly<Record<string, string>>
 const CANCEL = { 'cancel-restore': 'true' }
 const LONG = { tags: ['long'] }
 
+const protectedSnapshots = async ({ onAll }: Restorable): Promise<readonly string[]> =>
+  (await onAll('find /var -xdev -name .in-use')).filter((path) => path !== '')
+
+test('a restore that fails after its members have started leaves its snapshot unprotected', async () => {
+  const cluster = await restorable()
+  onTestFinished(cluster.leave)
+  failed(await cluster.go('', cluster.asking({ 'after-member': 'exit 1' })))
+  await cluster.expectRestored()
+  expect(await protectedSnapshots(cluster)).toEqual([])
+})
+
 describe('an interrupted restore', () => {
   let cluster: Restorable
   beforeAll(async () => {
@@ -77,10 +88,13 @@ describe('an interrupted restore', () => {
   })
 
   test('needs no cancel-restore if the hosts had not recorded it yet: the next deploy deletes the restored data', async () => {
-    await killAt(['record the snapshot in use', 1])
+    // The hook runs after the snapshot is protected, and before any host records the restore.
+    const killed = await cluster.go('', cluster.asking({ 'before-member': 'kill -KILL $PPID' }))
+    expect(killed.signal, shownLog(killed)).toBe('SIGKILL')
     expect(await cluster.lab.on(1, 'ls -A /var/lib/etcd')).toContain('.etcd-deploy-restore')
+    expect(await protectedSnapshots(cluster)).toHaveLength(1)
     expect((await cluster.succeed({})).outputs['changed']).toBe('false')
-    expect(await cluster.onAll('ls -A /var/lib/etcd')).toEqual(cluster.hosts.map(() => 'member'))
+    await expectOldCluster()
   })
 
   test('is cancelled without a restart while the members still run', LONG, async () => {

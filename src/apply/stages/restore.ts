@@ -289,6 +289,9 @@ export const commitRestore: Executor = async (items, context) => {
  */
 export const startRestoredMembers: Executor = async (items, context) => {
   const [{ record }, hosts] = [context.restore, hostsOfItems(context, items)]
+  // A committed restore no longer reads its snapshot. Once the members have started, no run has to continue
+  // the restore, so a later step might never lift the protection.
+  await awaitOnEachHost(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
   const inTurn = newStartQueue(context)
   await awaitOnEachHost(context, hosts, async (host) => {
     const opened = restoreRecordFor(context, host.member.name, 'open')
@@ -337,13 +340,9 @@ const waitAndReportDowntime = async (
   context.keep.downtime(ms)
 }
 
-/**
- * Lets backups delete the restored snapshot again, and records the restore as done on all hosts. Throws
- * Failure.
- */
+/** Records the restore as done on all hosts. Throws Failure. */
 export const finishRestore: Executor = async (items, context) => {
   const hosts = hostsOfItems(context, items)
-  await awaitOnEachHost(context, hosts, ({ site }) => unprotectSnapshots(site, context.desired.snapshot.dir))
   await awaitOnEachHost(context, hosts, (host) =>
     writeRestoreRecord(host.site, restoreRecordFor(context, host.member.name, 'done')),
   )
