@@ -256,10 +256,10 @@ describe.each(cases(subjects))('%s', (_, { workflow, description }) => {
     if (!('schedule' in triggers)) return
     expect(triggers).toHaveProperty('workflow_dispatch')
     const { inputs = {} } = (triggers['workflow_dispatch'] ?? {}) as {
-      inputs?: Readonly<Record<string, { required?: boolean; options?: readonly string[] }>>
+      inputs?: Readonly<Record<string, { required?: boolean; default?: string }>>
     }
     expect(Object.values(inputs).filter(({ required }) => required)).toEqual([])
-    const defaults = { 'inputs.operation': inputs['operation']?.options?.[0] ?? '' }
+    const defaults = { 'inputs.operation': inputs['operation']?.default ?? '' }
     const started = (context: Context) => jobs.map((job) => starts(job, workflow, context))
     const scheduled = started(eventOn('main', 'schedule'))
     expect(scheduled).toContain(true)

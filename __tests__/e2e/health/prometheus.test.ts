@@ -53,16 +53,18 @@ test('the Prometheus metrics that health writes in every mode fire and clear the
   await publish((await check('root', { 'health-timeout': '30s' })).result.outputs['metrics']!)
   await expectState([], 3)
 
-  // The result of a slow cluster, whose last check ran two hours ago.
-  await publish(
+  const slowResultFrom = (hoursAgo: number): string =>
     healthy
       .replace(
         /^(etcd_deploy_last_run\S+) (.*)/m,
-        (_, series: string, at: string) => `${series} ${Number(at) - 7200}`,
+        (_, series: string, at: string) => `${series} ${Number(at) - hoursAgo * 3600}`,
       )
       .replace(/^(etcd_deploy_read_latency_seconds\S+) .*/m, '$1 0.7')
-      .replace(/^(etcd_deploy_read_latency_is_upper_bound\S+) .*/m, '$1 0'),
-  )
+      .replace(/^(etcd_deploy_read_latency_is_upper_bound\S+) .*/m, '$1 0')
+  // A delayed schedule is not a stopped check.
+  await publish(slowResultFrom(5))
+  await expectState(inBothJobs('EtcdReadsSlow', cluster.name(1)), 3)
+  await publish(slowResultFrom(7))
   await expectState([...inBothJobs('EtcdCheckStopped'), ...inBothJobs('EtcdReadsSlow', cluster.name(1))], 3)
   await publish(healthy)
   await expectState([], 3)
