@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f68f2b525dff97e041e0ed5fd4316e6ddf301e8466f39091a05ba10dbcf8eccd') throw new Error('etcd-deploy was updated during this run; run it again');

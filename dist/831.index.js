@@ -15658,7 +15658,7 @@ const parseExpectedPlan = (text) => {
 		: (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .parseSha256 */ .tz)(text);
 };
 const readForgeInputs = (form, asked, env) => {
-	const given = form.askOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingFallback */ .u)(parseExpectedPlan), '');
+	const given = form.askOr('expect-plan', (0,_safeguards_js__WEBPACK_IMPORTED_MODULE_2__/* .rejectingFallback */ .uM)(parseExpectedPlan), '');
 	const changesNothing = asked !== undefined && (asked.mode === 'plan' || !_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[asked.operation].locks);
 	const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given;
 	const notify = form.askOr('notify', (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .choiceParser */ .X7)('notify'), '');
@@ -18777,7 +18777,7 @@ const readSnapshotPolicy = (form) => {
 		const rule = 'is inside data-dir, which only etcd may use, and would be lost with it';
 		form.fault('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' });
 	}
-	const encryptTo = form.askList('snapshot-encrypt-to', (0,safeguards/* rejectingFallback */.u)(parse/* parseAgeRecipient */.Ak));
+	const encryptTo = form.askList('snapshot-encrypt-to', (0,safeguards/* rejectingFallback */.uM)(parse/* parseAgeRecipient */.Ak));
 	if (new Set(encryptTo?.map((recipient) => ['age1pq1', 'age1tagpq1'].some((start) => recipient.startsWith(start)))).size > 1) {
 		// age itself rejects such a mix.
 		const rule = 'mixes post-quantum keys with classic ones, which would make the copy only as safe as a classic key; use keys of one kind';
@@ -18852,7 +18852,7 @@ const readSshAccess = (form, defaults, needs, now) => {
 const readDesired = (form, env, now, hasKeyring = false) => {
 	const word = form.ask('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_WORDS */.yY));
 	const asked = word && (0,operations/* operationAndMode */.SQ)(word, form.isSet('restore-keys'));
-	(0,safeguards/* reportEmptySafetyFlags */.B)(form, asked);
+	(0,safeguards/* reportEmptyGuards */.Oz)(form, asked, env);
 	const sshDefaults = (0,inputs_ssh/* readSshDefaults */.Bf)(form);
 	const ports = (0,etcd/* readPorts */.xH)(form);
 	const hosts = (0,inputs_members/* readMembers */.m)(form, asked, sshDefaults, ports);
@@ -19200,30 +19200,53 @@ const readOperationSpecificInputs = (form, asked, members = []) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   B: function() { return /* binding */ reportEmptySafetyFlags; },
-/* harmony export */   u: function() { return /* binding */ rejectingFallback; }
+/* harmony export */   Oz: function() { return /* binding */ reportEmptyGuards; },
+/* harmony export */   uM: function() { return /* binding */ rejectingFallback; }
 /* harmony export */ });
-/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(34233);
-/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(85541);
+/* unused harmony exports GUARDS, unexpandedVariableOf */
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _list_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(34233);
+/* harmony import */ var _source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70756);
+/* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
 
 
-const reportEmptySafetyFlags = (form, asked) => {
-	const guards = [
-		['restore-keys', asked?.operation === 'restore', 'the whole cluster would be replaced'],
-		['expect-plan', asked?.mode === 'do', 'any plan would be applied'],
-		['snapshot-encrypt-to', form.isSet('snapshot-download'), 'the copy would not be encrypted'],
-	];
-	for (const [input, applies, otherwise] of guards) {
-		const rule = `is given, but empty, so ${otherwise}; if that is what you want, omit it`;
-		if (applies && (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input))))
+
+
+const GUARDS = ['restore-keys', 'expect-plan', 'snapshot-encrypt-to', 'expect-cluster-id'];
+const unexpandedVariableOf = (input) => (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .variableOf */ .Qn)(input, 'UNEXPANDED_');
+const reportEmptyGuards = (form, asked, env) => {
+	const risks = {
+		'restore-keys': asked?.operation === 'restore' && 'the whole cluster would be replaced',
+		'expect-plan': asked?.mode === 'do' && _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[asked.operation].locks && 'any plan would be applied',
+		'snapshot-encrypt-to': form.isSet('snapshot-download') && 'the copy would not be encrypted',
+		'expect-cluster-id': 'any cluster would be accepted',
+	};
+	for (const input of GUARDS) {
+		if (!risks[input])
+			continue;
+		const rule = `is given, but empty, so ${risks[input]}; if that is what you want, omit it`;
+		const variable = form.isSet(input) ? undefined : emptyVariableOf(input, env);
+		if (variable !== undefined)
+			form.warn(`${input} (${variable}) ${rule}`);
+		// Scripts that pass every flag leave this one empty until the cluster exists, and get a warning already.
+		if (input === 'expect-cluster-id')
+			continue;
+		if (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input)))
 			form.fault(input, { value: '', rule, example: '' });
 	}
 };
+const emptyVariableOf = (input, env) => {
+	const isEmpty = (variable) => env[variable]?.trim() === '';
+	// The GitLab component sets a variable for every input, also for those that the user omits.
+	const setsEveryInput = _table_js__WEBPACK_IMPORTED_MODULE_3__/* .INPUT_NAMES */ .Qh.filter((name) => (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .variableOf */ .Qn)(name) in env).length > _table_js__WEBPACK_IMPORTED_MODULE_3__/* .INPUT_NAMES */ .Qh.length / 2;
+	const isOmitted = setsEveryInput && !env[unexpandedVariableOf(input)];
+	return [...(0,_source_js__WEBPACK_IMPORTED_MODULE_2__/* .pluginVariables */ .bM)(input), ...(isOmitted ? [] : [(0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .variableOf */ .Qn)(input)])].find(isEmpty);
+};
 const hasOnlyEmptyItems = (text) => {
-	const items = (0,_list_js__WEBPACK_IMPORTED_MODULE_0__/* .itemsWithEmpty */ .m4)(text);
+	const items = (0,_list_js__WEBPACK_IMPORTED_MODULE_1__/* .itemsWithEmpty */ .m4)(text);
 	return items.length > 0 && items.every((item) => item === '');
 };
-const rejectingFallback = (parse) => (text) => text === 'missing' ? (0,_table_js__WEBPACK_IMPORTED_MODULE_1__/* .bad */ .MB)(text, FALLBACK_RULE, '') : parse(text);
+const rejectingFallback = (parse) => (text) => text === 'missing' ? (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .bad */ .MB)(text, FALLBACK_RULE, '') : parse(text);
 const FALLBACK_RULE = 'is the fallback for an empty value; check that the variable or output it reads is set and available to this step';
 
 
@@ -19448,6 +19471,7 @@ __webpack_require__.d(__webpack_exports__, {
   DD: function() { return /* binding */ collectInputTexts; },
   jt: function() { return /* binding */ decodeUtf8OrUtf16; },
   $k: function() { return /* binding */ inputReaderFor; },
+  bM: function() { return /* binding */ pluginVariables; },
   Gu: function() { return /* binding */ readTextFile; },
   ms: function() { return /* binding */ userKnownHosts; }
 });
@@ -38698,8 +38722,11 @@ const explainLogin = (attempt, ending, banner) => {
 	if (source === 'nothing') {
 		return {
 			why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
-			next: 'set ssh-private-key, or start an ssh-agent and set SSH_AUTH_SOCK; if you did set ssh-private-key, its secret ' +
-				'is empty or not available to this run, as in a fork or a different environment',
+			next: process.env['GITLAB_CI'] === 'true'
+				? 'set the CI/CD variable ETCD_DEPLOY_SSH_PRIVATE_KEY; if you did, check its environment scope, and that this ' +
+					'branch is protected, because other branches do not get protected variables'
+				: 'set ssh-private-key, or start an ssh-agent and set SSH_AUTH_SOCK; if you did set ssh-private-key, its secret ' +
+					'is empty or not available to this run, as in a fork or a different environment',
 		};
 	}
 	// The host may also simply have no such key, so the usual advice follows.
@@ -41198,4 +41225,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '999039b77465f1631b1ff2c75f9c0b230a0e9fdd4bac0ab55a29b08cc99fc6a1') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f68f2b525dff97e041e0ed5fd4316e6ddf301e8466f39091a05ba10dbcf8eccd') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -530,6 +530,11 @@ spec:
     ETCD_DEPLOY_CONFIRM: '$[[ inputs.confirm ]]'
     ETCD_DEPLOY_GONE_MEMBERS: '$[[ inputs.gone-members ]]'
     ETCD_DEPLOY_SUMMARY: '$[[ inputs.summary ]]'
+    # These distinguish an omitted input from one whose variable is empty, which causes a warning.
+    UNEXPANDED_RESTORE_KEYS: { value: '$[[ inputs.restore-keys ]]', expand: false }
+    UNEXPANDED_EXPECT_PLAN: { value: '$[[ inputs.expect-plan ]]', expand: false }
+    UNEXPANDED_SNAPSHOT_ENCRYPT_TO: { value: '$[[ inputs.snapshot-encrypt-to ]]', expand: false }
+    UNEXPANDED_EXPECT_CLUSTER_ID: { value: '$[[ inputs.expect-cluster-id ]]', expand: false }
   script:
     - etcd-deploy
   cache:

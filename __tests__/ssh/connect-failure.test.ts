@@ -1,5 +1,5 @@
 import { type AddressInfo, createServer, type Socket } from 'node:net'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { connectFailure } from '../../src/ssh/connect-failure.js'
 import { OpenFailure } from '../../src/ssh/port.js'
 import { openSession } from '../../src/ssh/session.js'
@@ -269,3 +269,11 @@ it.each([
     expect(facts.next).toMatch(/^add curve25519-sha256, .* to KexAlgorithms in the sshd_config of that host/)
   },
 )
+
+it('on GitLab, the advice for a missing key names its variable and protected branches', () => {
+  vi.stubEnv('GITLAB_CI', 'true')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  expect(sentence(login({ source: 'nothing', keys: [] }))).toMatch(
+    /set the CI\/CD variable ETCD_DEPLOY_SSH_PRIVATE_KEY; .* branch is protected/,
+  )
+})

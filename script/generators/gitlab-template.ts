@@ -1,4 +1,5 @@
 import { stringify } from 'yaml'
+import { GUARDS, unexpandedVariableOf } from '../../src/inputs/safeguards.js'
 import {
   CREDENTIAL_INPUTS,
   HIDDEN_INPUTS,
@@ -54,10 +55,17 @@ export const gitlabTemplate = (yaml: string): string => {
     ),
     stringify({ spec }, { lineWidth: 120 }).trimEnd(),
     '---',
-    ...job(variables),
+    ...job([...variables, ...unexpandedGuards]),
     '',
   ].join('\n')
 }
+
+const unexpandedGuards = [
+  '    # These distinguish an omitted input from one whose variable is empty, which causes a warning.',
+  ...GUARDS.map(
+    (name) => `    ${unexpandedVariableOf(name)}: { value: '$[[ inputs.${name} ]]', expand: false }`,
+  ),
+]
 
 const optional = ({ description, default: text }: Described): Described => ({
   description: description.trim(),

@@ -45,7 +45,7 @@ import {
 } from './parse.js'
 import { refusalOfInputs } from './refusal.js'
 import { readGoneMembers, readOperationSpecificInputs } from './restore.js'
-import { rejectingFallback, reportEmptySafetyFlags } from './safeguards.js'
+import { rejectingFallback, reportEmptyGuards } from './safeguards.js'
 import { gatherSecrets, type Secrets } from './secrets.js'
 import type { ReadInput, Source } from './source.js'
 import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type SshNeeds } from './ssh.js'
@@ -263,6 +263,7 @@ export interface Inputs {
 export interface RunnerEnvironment extends WorkspaceEnvironment {
   readonly SSH_AUTH_SOCK?: string | undefined
   readonly GITHUB_ACTIONS?: string | undefined
+  readonly [variable: string]: string | undefined
 }
 
 /** The origin of the inputs, for messages. */
@@ -322,7 +323,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
 export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
   const word = form.ask('operation', oneOf(OPERATION_WORDS))
   const asked = word && operationAndMode(word, form.isSet('restore-keys'))
-  reportEmptySafetyFlags(form, asked)
+  reportEmptyGuards(form, asked, env)
   const sshDefaults = readSshDefaults(form)
   const ports = readPorts(form)
   const hosts = readMembers(form, asked, sshDefaults, ports)

@@ -1,24 +1,48 @@
 /** Keeps an empty variable from silently disabling an input that protects the cluster or its data. */
-import type { Asked } from '../cluster/operations.js'
+import { type Asked, OPERATIONS } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { itemsWithEmpty } from './list.js'
-import { bad, type Parser } from './table.js'
+import { pluginVariables } from './source.js'
+import { bad, INPUT_NAMES, type InputName, type Parser, variableOf } from './table.js'
+
+type Variables = Readonly<Partial<Record<string, string>>>
+
+export const GUARDS = ['restore-keys', 'expect-plan', 'snapshot-encrypt-to', 'expect-cluster-id'] as const
+
+/** The GitLab component passes each guard a second time in this variable, as the user wrote it. */
+export const unexpandedVariableOf = (input: InputName): string => variableOf(input, 'UNEXPANDED_')
 
 /**
- * Reports `restore-keys`, `expect-plan` or `snapshot-encrypt-to` if it is given but empty, and the run would
- * so lose a safeguard. This catches `--expect-plan "$DIGEST"` with an unset variable.
+ * Reports each guard that is given but empty, if the run loses a safeguard that way. An empty flag is an
+ * error, which catches `--expect-plan "$DIGEST"` with an unset variable. An empty variable is only a warning,
+ * because some pipelines leave it empty on purpose.
  */
-export const reportEmptySafetyFlags = (form: Form, asked: Asked | undefined): void => {
-  const guards = [
-    ['restore-keys', asked?.operation === 'restore', 'the whole cluster would be replaced'],
-    ['expect-plan', asked?.mode === 'do', 'any plan would be applied'],
-    ['snapshot-encrypt-to', form.isSet('snapshot-download'), 'the copy would not be encrypted'],
-  ] as const
-  for (const [input, applies, otherwise] of guards) {
-    const rule = `is given, but empty, so ${otherwise}; if that is what you want, omit it`
-    if (applies && (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input))))
+export const reportEmptyGuards = (form: Form, asked: Asked | undefined, env: Variables): void => {
+  const risks = {
+    'restore-keys': asked?.operation === 'restore' && 'the whole cluster would be replaced',
+    'expect-plan': asked?.mode === 'do' && OPERATIONS[asked.operation].locks && 'any plan would be applied',
+    'snapshot-encrypt-to': form.isSet('snapshot-download') && 'the copy would not be encrypted',
+    'expect-cluster-id': 'any cluster would be accepted',
+  }
+  for (const input of GUARDS) {
+    if (!risks[input]) continue
+    const rule = `is given, but empty, so ${risks[input]}; if that is what you want, omit it`
+    const variable = form.isSet(input) ? undefined : emptyVariableOf(input, env)
+    if (variable !== undefined) form.warn(`${input} (${variable}) ${rule}`)
+    // Scripts that pass every flag leave this one empty until the cluster exists, and get a warning already.
+    if (input === 'expect-cluster-id') continue
+    if (form.isGivenEmpty(input) || hasOnlyEmptyItems(form.text(input)))
       form.fault(input, { value: '', rule, example: '' })
   }
+}
+
+/** Returns the variable in which the user set an input to an empty value, if there is one. */
+const emptyVariableOf = (input: InputName, env: Variables): string | undefined => {
+  const isEmpty = (variable: string): boolean => env[variable]?.trim() === ''
+  // The GitLab component sets a variable for every input, also for those that the user omits.
+  const setsEveryInput = INPUT_NAMES.filter((name) => variableOf(name) in env).length > INPUT_NAMES.length / 2
+  const isOmitted = setsEveryInput && !env[unexpandedVariableOf(input)]
+  return [...pluginVariables(input), ...(isOmitted ? [] : [variableOf(input)])].find(isEmpty)
 }
 
 const hasOnlyEmptyItems = (text: string): boolean => {

@@ -101,7 +101,7 @@ const RUNNER_PATHS = inputsOfType('local-path')
 const PLUGIN = 'PLUGIN_'
 
 /** Returns the variables of a setting: Woodpecker replaces the hyphens of its name, and Drone keeps them. */
-const pluginVariables = (name: InputName): readonly string[] => [
+export const pluginVariables = (name: InputName): readonly string[] => [
   ...new Set([variableOf(name, PLUGIN), `${PLUGIN}${name.toUpperCase()}`]),
 ]
 

@@ -203,8 +203,11 @@ export const explainLogin = (
     return {
       why: refused('there is neither a private key nor an agent to log in with', acceptedMethods),
       next:
-        'set ssh-private-key, or start an ssh-agent and set SSH_AUTH_SOCK; if you did set ssh-private-key, its secret ' +
-        'is empty or not available to this run, as in a fork or a different environment',
+        process.env['GITLAB_CI'] === 'true'
+          ? 'set the CI/CD variable ETCD_DEPLOY_SSH_PRIVATE_KEY; if you did, check its environment scope, and that this ' +
+            'branch is protected, because other branches do not get protected variables'
+          : 'set ssh-private-key, or start an ssh-agent and set SSH_AUTH_SOCK; if you did set ssh-private-key, its secret ' +
+            'is empty or not available to this run, as in a fork or a different environment',
     }
   }
   // The host may also simply have no such key, so the usual advice follows.
