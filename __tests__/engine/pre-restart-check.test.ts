@@ -26,6 +26,20 @@ describe('the final health check before a member is restarted', () => {
     expect(cluster.hosts[1]!.files.id).toBe('old')
   })
 
+  it('does not restart a member that was down but serves again, while another member is still down', async () => {
+    const { go, run, cluster, calls } = setUp(['good', 'good', 'good', 'good', 'good'])
+    const [, inHand, other] = cluster.hosts
+    for (const host of [inHand!, other!]) cluster.takeDown(host, 'other', true)
+    const swap = async (member: string) => {
+      await run.world.swap(member)
+      cluster.start(inHand!)
+      cluster.advance(5_000)
+    }
+    const { facts } = await failureOf(go({ swap }))
+    expect(facts).toMatchObject({ where: 'etcd-2', why: expect.stringMatching(/^etcd-3: /) })
+    expect(calls()).not.toContain('restart etcd-2')
+  })
+
   it('does not roll back a member that systemd started with the new files while another member is down', async () => {
     const { state, result, calls, cluster } = await disturbed('etcd-2 too')
     expect(result.reverted).toBeUndefined()

@@ -220,14 +220,17 @@ describe('a rolling change', () => {
     expect(failure.result.reverted).toBe('etcd-2')
   })
 
-  it('requires allow-downtime for a single-member cluster', async () => {
-    const { go, calls } = setUp(['good'])
+  it.each([
+    ['1 member', ['good'], ['etcd-1']],
+    ['2 members', ['good', 'good'], ['etcd-2', 'etcd-1']],
+  ] as const)('requires allow-downtime for a cluster of %s', async (size, builds, order) => {
+    const { go, calls } = setUp(builds)
     const { facts } = await failureOf(go())
     expect(facts.next).toContain('allow-downtime')
-    expect(facts.what).toMatchInlineSnapshot(`"a cluster of 1 member accepts no writes while one restarts"`)
+    expect(facts.what).toBe(`a cluster of ${size} accepts no writes while one restarts`)
     expect(calls()).toEqual([])
-    const { go: allowed } = setUp(['good'])
-    expect((await allowed({}, { allowDowntime: true })).rolled).toEqual(['etcd-1'])
+    const { go: allowed } = setUp(builds)
+    expect((await allowed({}, { allowDowntime: true })).rolled).toEqual(order)
   })
 
   it('finishes the current member after a cancel if there is enough time, and starts no other', async () => {

@@ -76,6 +76,16 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       expect(host.world()).toEqual(before)
     })
 
+    test('refuses to swap and changes nothing if the rollback timer has stopped', async () => {
+      const before = host.world()
+      await host.stage()
+      await host.arm()
+      execFileSync('systemctl', ['stop', '--', 'etcd-deploy-revert-etcd.timer'], { env: host.env })
+      expect(await host.where()).toBe('unconfirmed')
+      await expect(host.swap()).rejects.toThrow(/the rollback timer is not running/)
+      expect(host.world()).toEqual(before)
+    })
+
     test('refuses to replace a directory with a file, and keeps the old key', async () => {
       rmSync(join(host.layout.caDir, 'etcd.pem'))
       mkdirSync(join(host.layout.caDir, 'etcd.pem'))
