@@ -9225,7 +9225,7 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 			const now = performance.now();
 			if (acknowledged) {
 				gaps = withAcknowledgedWrite(gaps, now);
-				limited = withAcknowledgedWrite(limited ?? newWriteGaps(now), now);
+				limited = withAcknowledgedWrite(limited, now);
 			}
 			else if (!wasCongested)
 				gaps = withFailedWrite(gaps);
@@ -9241,14 +9241,14 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 		kind: 'running',
 		canary: {
 			gap: () => writeGapSoFar(gaps, clock()),
-			limitedGap: () => limited && writeGapSoFar(limited, clock()),
+			limitedGap: () => writeGapSoFar(limited, clock()),
 			beginPreparation: async () => {
 				congestion = await watchCongestion(endpoints);
 				congestion.follow(key.currentEndpoint());
 			},
 			endPreparation: () => {
 				congestion?.stop();
-				limited = undefined;
+				limited = newWriteGaps(clock());
 			},
 			ignoredMs: () => ignoredMs,
 			turn: () => {
@@ -13091,4 +13091,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f68f2b525dff97e041e0ed5fd4316e6ddf301e8466f39091a05ba10dbcf8eccd') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '582d8486d930a2abc5dd20fee2a864920422d849cc8937af42b97a92033ac9fb') throw new Error('etcd-deploy was updated during this run; run it again');

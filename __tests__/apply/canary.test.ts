@@ -102,19 +102,22 @@ describe('the write probe that runs during a rolling restart', () => {
     },
   )
 
-  it('reports a gap that began during the preparation, but does not count it toward max-write-gap', async () => {
+  it('counts only the part of a gap after the preparation toward max-write-gap', async () => {
     const { endpoints, members } = cluster(2)
     const canary = await begin({ endpoints })
     for (const member of members) member.how = 'hangs'
-    await vi.waitFor(() => expect(canary.gap().longestMs).toBeGreaterThan(100), 10_000)
+    await vi.waitFor(() => expect(canary.gap().longestMs).toBeGreaterThan(300), 10_000)
     canary.endPreparation()
-    await vi.waitFor(() => expect(canary.gap().longestMs).toBeGreaterThan(500), 10_000)
-    expect(canary.limitedGap()).toBeUndefined()
+    await canary.stop()
+    expect(canary.gap().longestMs - canary.limitedGap().longestMs).toBeGreaterThan(300)
+  })
 
-    for (const member of members) member.how = 'well'
-    await vi.waitFor(() => expect(canary.limitedGap()).toBeDefined(), 10_000)
+  it('counts an outage that never ends toward max-write-gap', async () => {
+    const { endpoints, members } = cluster(2)
+    const canary = await begin({ endpoints })
     for (const member of members) member.how = 'refuses'
-    await vi.waitFor(() => expect(canary.limitedGap()?.longestMs).toBeGreaterThan(50), 10_000)
+    canary.endPreparation()
+    await vi.waitFor(() => expect(canary.limitedGap().longestMs).toBeGreaterThan(200), 10_000)
   })
 
   it('ignores the time in which its writes wait behind an upload, but not a later stall of etcd', async () => {

@@ -15,7 +15,6 @@ import {
   withIgnoredTime,
   withTurnGapReset,
   writeGapSoFar,
-  type WriteGaps,
 } from './write-gaps.js'
 
 /** A member that the canary can write through. */
@@ -187,8 +186,8 @@ export interface CanaryOptions {
 export interface Canary {
   /** Returns the current figures, or the final ones after `stop`. */
   gap(): LongestGap
-  /** Like `gap`, but without the gaps that began before `endPreparation`. `max-write-gap` limits this one. */
-  limitedGap(): WriteGap | undefined
+  /** Like `gap`, but only for the time since `endPreparation`. `max-write-gap` limits this one. */
+  limitedGap(): WriteGap
   /** Until `endPreparation`, ignores the times at which the link in use is congested; see congestion.ts. */
   beginPreparation(): Promise<void>
   endPreparation(): void
@@ -238,7 +237,7 @@ export const startCanary = async ({
   }
 
   let gaps = newWriteGaps(performance.now())
-  let limited: WriteGaps | undefined = gaps
+  let limited = gaps
   let wake = (): void => {}
   const clock = (): number => stoppedAt ?? performance.now()
   let ignoredMs = 0
@@ -259,7 +258,7 @@ export const startCanary = async ({
       const now = performance.now()
       if (acknowledged) {
         gaps = withAcknowledgedWrite(gaps, now)
-        limited = withAcknowledgedWrite(limited ?? newWriteGaps(now), now)
+        limited = withAcknowledgedWrite(limited, now)
       } else if (!wasCongested) gaps = withFailedWrite(gaps)
       const restMs = Math.max(0, began + everyMs - performance.now())
       await new Promise<void>((resolve) => {
@@ -273,14 +272,14 @@ export const startCanary = async ({
     kind: 'running',
     canary: {
       gap: () => writeGapSoFar(gaps, clock()),
-      limitedGap: () => limited && writeGapSoFar(limited, clock()),
+      limitedGap: () => writeGapSoFar(limited, clock()),
       beginPreparation: async () => {
         congestion = await watchCongestion(endpoints)
         congestion.follow(key.currentEndpoint())
       },
       endPreparation: () => {
         congestion?.stop()
-        limited = undefined
+        limited = newWriteGaps(clock())
       },
       ignoredMs: () => ignoredMs,
       turn: () => {
