@@ -340,13 +340,14 @@ it("a non-TLS connection to a starting member's peer port is reported with a lin
   expect(said('client')).not.toContain('docs/')
 })
 
-it.each(['rejected connection', 'rejected connection on client endpoint'])(
-  "a port probe in etcd's log does not hide the last real warning: %s",
-  (msg) => {
-    const lines = [
-      { level: 'warn', msg: 'failed to publish', error: 'timed out' },
-      { level: 'warn', msg, error: 'EOF' },
-    ].map((line) => JSON.stringify(line))
-    expect(read(lines, []).lastWarning).toBe('failed to publish: timed out')
-  },
-)
+it.each([
+  'rejected connection',
+  'rejected connection on client endpoint',
+  'rejected connection on peer endpoint',
+])("a port probe in etcd's log does not hide the last real warning: %s", (msg) => {
+  const lines = [
+    { level: 'warn', msg: 'failed to publish', error: 'timed out' },
+    { level: 'warn', msg, error: 'EOF' },
+  ].map((line) => JSON.stringify(line))
+  expect(read(lines, []).lastWarning).toBe('failed to publish: timed out')
+})

@@ -232,7 +232,11 @@ it.each<[string, Figures, string]>([
 
 it('a health check does not evaluate long round trips without knowing the election timeout', async () => {
   const { found, verdict } = await check({ from: 'endpoints', first: { slowProbes: 9 } })
-  expect([found, uncheckedItems(verdict)]).toEqual([[], ['network speed (the election timeout is unknown)']])
+  expect(found).toEqual([])
+  expect(uncheckedItems(verdict)).toEqual([
+    'whether a restarted member could reach its peers (this needs a login to the hosts)',
+    'network speed (the election timeout is unknown)',
+  ])
 })
 
 it('a health check lists the rules that it could not check without metrics', async () => {
@@ -286,4 +290,12 @@ it("reading an endpoint's metrics uses one connection and the member's clock, an
   for (const reason of ['not from an etcd member', 'unexpected end', 'more than'])
     expect(await source.again()).toEqual({ ok: false, reason: expect.stringContaining(reason) })
   expect(clients.size).toBe(1)
+})
+
+it('a release that counts only some requests can warn about failed requests, but not pass', async () => {
+  const answers = withStatus(2, { version: '3.6.5' })
+  const resultOf = async (scene: Scene) =>
+    (await check({ ...scene, answers })).verdict.rules.find(({ kind }) => kind === 'failed-requests')?.result
+  expect(await resultOf({})).toBe('not checked')
+  expect(await resultOf({ first: { failedReads: 50 }, later: { failedReads: 60 } })).toBe('warning')
 })

@@ -96,3 +96,10 @@ it('redacting a short password does not change the machine-readable fields of a 
   expect(findingsOutput(verdict)).toMatchObject([{ severity: 'error', member: nameOf(1) }])
   expect(verdict.rules).toContainEqual(expect.objectContaining({ kind: 'down', result: 'error' }))
 })
+
+it('a check with endpoints claims nothing about peer certificates or the expected members', () => {
+  const members = [{ certificates: failed('the TLS handshake failed') }]
+  const titles = verdictOn({ from: 'endpoints', members }).rules.map(({ title }) => title)
+  expect(titles).toContain('No certificate of a client port is due for renewal')
+  expect(titles).toContain('Every listed member is a voter that has started')
+})

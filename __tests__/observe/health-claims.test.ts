@@ -124,3 +124,13 @@ describe('the separate write test', () => {
     expect(calls).toEqual(['etcdctl endpoint status', 'etcdctl member list'])
   })
 })
+
+it('reports each member as down if no host has a running etcd to query with', async () => {
+  const endpoints = ['a', 'b'].map((name, index) => ({ name, endpoint: urlOf(index) }))
+  const expected = { members: undefined, maxLatencyMs: undefined, clusterId: '' }
+  const answers = await probeHealth({ endpoints, from: [] })
+  expect(evaluateHealth({ from: 'hosts', expected, answers }).findings).toMatchObject([
+    { kind: 'down', members: ['a'] },
+    { kind: 'down', members: ['b'] },
+  ])
+})

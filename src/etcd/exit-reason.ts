@@ -254,8 +254,8 @@ const fatalLogText = (complaints: readonly Complaint[]): string => {
 const latestProblemText = (complaints: readonly Complaint[]): string =>
   complaints.findLast(({ weight, text }) => weight !== 'plain' && !PORT_TEST.test(text))?.text ?? ''
 
-/** etcd logs this for a connection that closes before the TLS handshake, as those of the gates do. */
-const PORT_TEST = /^rejected connection(?: on client endpoint)?: EOF$/
+/** etcd logs this for a connection that closes before the TLS handshake, as our port tests do. */
+const PORT_TEST = /^rejected connection(?: on (?:client|peer) endpoint)?: EOF$/
 
 /**
  * Makes text from a log fit into a message: one short line, without "; " and without the `##[` that starts a

@@ -6,7 +6,7 @@ import { groupBy } from '../cluster/group-by.js'
 import type { FindingCause, HealthFinding, HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
 import { expectedGap, type Gap, type Signal } from './signal.js'
-import type { HealthSignals, MemberSignals } from './signals.js'
+import type { HealthSignals, MemberSignals, SignalSource } from './signals.js'
 import type { ReportedState, EndpointHealth, Unchecked } from './verdict.js'
 
 export interface CheckedMember extends MemberSignals {
@@ -30,13 +30,15 @@ export interface RuleGap extends Unchecked {
 export interface Evaluation {
   readonly findings: readonly HealthFinding[]
   readonly gaps: readonly RuleGap[]
+  /** Replaces the rule's title. */
+  readonly title?: string
 }
 
 /** One row of the table in rules.ts. Its functions are pure. */
 export interface HealthRule {
   /** The `kind` of its findings, or of the most common ones. */
   readonly kind: HealthKind
-  /** The condition that it checks, for the summary page. */
+  /** The condition that it checks, for the summary page. It must claim no more than the rule has tested. */
   readonly title: string
   /** Returns undefined if the run has not requested the rule's signal. */
   readonly check: (input: RuleInput) => Evaluation | undefined
@@ -45,6 +47,8 @@ export interface HealthRule {
 interface RuleDefinition extends Pick<HealthRule, 'kind' | 'title'> {
   /** The words after "not checked:" if the signal is unavailable. */
   readonly subject: string
+  /** The titles in the checks that have less evidence. */
+  readonly narrowerTitles?: Partial<Record<SignalSource, string>>
 }
 
 interface ClusterRule<Value> extends RuleDefinition {
@@ -61,9 +65,12 @@ export const clusterRule = <Value>(rule: ClusterRule<Value>): HealthRule => ({
   check: (input) => {
     const signal = rule.signal(input)
     if (signal === undefined) return undefined
-    return signal.ok
-      ? { findings: rule.evaluate(signal.value, input), gaps: rule.gaps?.(signal.value, input) ?? [] }
-      : { findings: [], gaps: [ruleGap(rule, signal)] }
+    if (!signal.ok) return { findings: [], gaps: [ruleGap(rule, signal)] }
+    return {
+      title: rule.narrowerTitles?.[input.from] ?? rule.title,
+      findings: rule.evaluate(signal.value, input),
+      gaps: rule.gaps?.(signal.value, input) ?? [],
+    }
   },
 })
 
@@ -88,6 +95,7 @@ export const memberRule = <Value>(rule: MemberRule<Value>): HealthRule => ({
       return signal?.ok ? { ...member, signal: signal.value } : []
     })
     return {
+      title: rule.narrowerTitles?.[input.from] ?? rule.title,
       findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
       gaps: memberGaps(rule, input.members, signals),
     }
@@ -132,6 +140,9 @@ export const clusterErrors = (
     ...(typeof cause === 'string' ? { cause } : cause),
     ...step,
   }))
+
+export const gapWithoutRoot = (from: Exclude<SignalSource, 'hosts'>): Gap =>
+  expectedGap(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts')
 
 export const NOT_AT_METRICS_PORT = expectedGap('this needs root or endpoints')
 

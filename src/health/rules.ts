@@ -18,7 +18,7 @@ import { WITHIN_MAX_LATENCY } from './rules/latency.js'
 import { STABLE_LEADER } from './rules/leader-changes.js'
 import { NO_MAINTENANCE } from './rules/maintenance.js'
 import { RAFT_MEMBERS, MEMBERSHIP } from './rules/membership.js'
-import { PEER_LINKS } from './rules/peer-links.js'
+import { NEW_PEER_CONNECTIONS, PEER_LINKS } from './rules/peer-links.js'
 import { FAST_REQUESTS, PROPOSALS_SUCCEED, REQUESTS_SUCCEED, WATCHERS_KEEP_UP } from './rules/requests.js'
 import { SAME_DATA } from './rules/same-data.js'
 import { NO_RECENT_RESTARTS, SERVICE_RUNNING, STARTS_AT_BOOT } from './rules/service.js'
@@ -54,6 +54,7 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   STARTS_AT_BOOT,
   CLOCKS_IN_SYNC,
   PEER_LINKS,
+  NEW_PEER_CONNECTIONS,
   FAST_LINKS,
   FAST_REQUESTS,
   WATCHERS_KEEP_UP,

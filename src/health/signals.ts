@@ -8,7 +8,7 @@ import type { MemberPems } from '../cluster/places.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import type { ClientPortReach } from '../cluster/status/client-port.js'
 import type { DataCompared } from '../cluster/status/divergence.js'
-import type { PeerReport } from '../cluster/status/peer-links.js'
+import type { PeerPortAttempt, PeerReport } from '../cluster/status/peer-links.js'
 import type { AtOdds } from '../cluster/status/raft-members.js'
 import type { TargetCertificates } from '../cluster/target.js'
 import type { MetricsRead, RaftTimeouts } from '../etcd/api/vital-signs.js'
@@ -62,6 +62,7 @@ export interface DetailSignals {
   /** The members for which `atOdds` has no evidence. */
   readonly raftUnknown?: readonly string[] | undefined
   readonly links?: readonly PeerReport[] | undefined
+  readonly peerPorts?: readonly PeerPortAttempt[] | undefined
   /** Another run, which holds the cluster's lock. */
   readonly otherRun?: LockHolder | undefined
   readonly unfinishedRestore?: (NextStep & { readonly why: string }) | undefined

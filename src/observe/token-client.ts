@@ -98,7 +98,7 @@ const checkReadAndAlarms = async (endpoint: string, send: Send): Promise<HealthE
   return { ...value, healthy: error === '', error }
 }
 
-/** Returns an empty token without a login, or if authentication is disabled (client/v3/client.go, getToken). */
+/** The token is empty without a login, or if authentication is disabled (client/v3/client.go, getToken). */
 const requestToken = async (
   session: ClientHttp2Session,
   login: EtcdLogin | undefined,

@@ -91,7 +91,7 @@ describe('health over SSH without root', () => {
     expect(result.outputs).toMatchObject({ version: VERSION, leader: leader?.memberId, 'cluster-id': '' })
     expect(await at.lab.on(1, `${etcdctl(at.lab, 1)} member list`)).toContain(`${leader?.memberId}, started`)
     expect(uncheckedIn(result)).toEqual(
-      [...ON_HOST, 'client-port', 'certificates', 'cluster', 'members', 'data', 'raft', 'writes'].sort(),
+      [...ON_HOST, 'client-port', 'certificates', 'cluster', 'members', 'data', 'raft', 'peer-link', 'writes'].sort(),
     )
     expectGapsShown(result)
   })
@@ -221,7 +221,7 @@ describe('health with endpoints, as an etcd user without the root role', () => {
     const result = await health(more)
     passed(result)
     expect(uncheckedIn(result)).toEqual(
-      [...ON_HOST, 'raft', 'status', 'leader', 'data', 'cluster-version'].sort(),
+      [...ON_HOST, 'raft', 'peer-link', 'status', 'leader', 'data', 'cluster-version'].sort(),
     )
     expectGapsShown(result)
     expect(Number(result.outputs['certificate-days-left'])).toBeGreaterThan(0)

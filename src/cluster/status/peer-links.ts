@@ -13,6 +13,15 @@ export interface PeerReport {
   readonly peers: readonly string[] | undefined
 }
 
+/** A new TCP connection from one member's host to the peer port of another. */
+export interface PeerPortAttempt {
+  readonly from: string
+  readonly to: string
+  readonly result: 'open' | 'failed' | 'untested'
+  /** Empty if it is open. */
+  readonly reason: string
+}
+
 /**
  * Lists each member that has no live connection to some of its peers, with the names of those peers. Skips
  * members whose connections are unknown.

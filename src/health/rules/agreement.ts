@@ -82,6 +82,7 @@ const blameOnStrays = (members: readonly string[], { from }: RuleInput): Partial
 export const ONE_LEADER = clusterRule({
   kind: 'leader',
   title: 'All agree on one leader',
+  narrowerTitles: { metrics: 'Exactly one member leads' },
   subject: 'the leader',
   signal: (input) => gapIfSilent(input) ?? knownSignal(input.state),
   evaluate: (state, input) => {

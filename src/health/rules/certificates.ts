@@ -14,6 +14,7 @@ const SHORT_LIVED_MS = 1.5 * DAY_MS
 export const VALID_CERTIFICATES: HealthRule = memberRule({
   kind: 'certificates',
   title: 'No certificate is due for renewal',
+  narrowerTitles: { endpoints: 'No certificate of a client port is due for renewal' },
   subject: 'when the certificates expire',
   signal: ({ certificates, health }) =>
     certificates?.ok &&
@@ -71,7 +72,7 @@ export const VALID_CLIENT_CERTIFICATE: HealthRule = clusterRule({
 /** Only explains an outage: a member that serves may be reached under another name. */
 export const CERTIFICATE_HAS_ADDRESS: HealthRule = memberRule({
   kind: 'certificates',
-  title: "Every certificate has its member's address",
+  title: 'No member is down because its certificate lacks its IP address',
   subject: 'the addresses in the certificates',
   signal: ({ health, certificates }, { from }) =>
     from === 'hosts' && health.down && certificates?.ok ? certificates : undefined,

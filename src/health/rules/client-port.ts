@@ -4,7 +4,7 @@ import { type HealthRule, memberRule } from '../rule.js'
 /** A firewall may admit only clients, so a closed port is suspicious only if another member's is open. */
 export const REACHABLE_CLIENT_PORTS: HealthRule = memberRule({
   kind: 'client-port',
-  title: 'Other hosts reach every client port',
+  title: 'Another host reaches each client port',
   subject: 'whether the client port is reachable from other hosts',
   signal: ({ clientPort }) => clientPort,
   evaluate: (members) => {

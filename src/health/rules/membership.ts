@@ -9,6 +9,7 @@ import {
   clusterErrors,
   clusterRule,
   gapIfSilent,
+  gapWithoutRoot,
   NOT_AT_METRICS_PORT,
   ruleGap,
   type RuleGap,
@@ -20,6 +21,7 @@ import { describeEndpoint, whoAnswered } from '../verdict.js'
 export const MEMBERSHIP = clusterRule({
   kind: 'members',
   title: 'The members are the expected voters',
+  narrowerTitles: { endpoints: 'Every listed member is a voter that has started' },
   subject: 'the member list',
   signal: (input) =>
     input.answers?.members.ok
@@ -70,8 +72,7 @@ export const RAFT_MEMBERS = clusterRule({
   title: 'Raft uses the listed members',
   signal: ({ atOdds, from }) => {
     if (atOdds) return knownSignal(atOdds)
-    if (from === 'hosts') return undefined
-    return expectedGap(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts')
+    return from === 'hosts' ? undefined : gapWithoutRoot(from)
   },
   evaluate: (atOdds) =>
     atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {

@@ -1,3 +1,4 @@
+import { groupBy } from '../../cluster/group-by.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import {
   deadLinks,
@@ -5,7 +6,7 @@ import {
   DEAD_LINK_ADVICE,
   type PeerReport,
 } from '../../cluster/status/peer-links.js'
-import { clusterRule, memberGaps, ruleGap, type RuleInput } from '../rule.js'
+import { clusterRule, gapWithoutRoot, memberGaps, ruleGap, type RuleInput } from '../rule.js'
 import { expectedGap, knownSignal } from '../signal.js'
 import { describeEndpoint } from '../verdict.js'
 
@@ -28,7 +29,7 @@ const silentMembers = (
 /** Two members that reach each other only through a third lose their quorum with it. */
 export const PEER_LINKS = clusterRule({
   ...LINKS,
-  title: 'Every member reaches every other one',
+  title: 'Every member is connected to every other one',
   signal: ({ links }) => links && knownSignal(links),
   evaluate: (links, input) => {
     const silent = silentMembers(links, input)
@@ -62,4 +63,37 @@ export const PEER_LINKS = clusterRule({
         : []),
     ]
   },
+})
+
+const NEW_LINKS = { kind: 'peer-link', subject: 'whether a restarted member could reach its peers' } as const
+
+export const NEW_PEER_CONNECTIONS = clusterRule({
+  ...NEW_LINKS,
+  title: 'Every peer port accepts new TCP connections',
+  signal: ({ links, peerPorts, from }) => {
+    if (links === undefined || links.length === 1) return undefined
+    if (from !== 'hosts') return gapWithoutRoot(from)
+    if (peerPorts === undefined) return undefined
+    // The rule above reports that link, with the same kind and member.
+    if (deadLinks(links).length > 0) return expectedGap('a connection between members is already missing')
+    return peerPorts.length > 0
+      ? knownSignal(peerPorts)
+      : expectedGap('there is no other host to connect from')
+  },
+  evaluate: (attempts) =>
+    groupBy(
+      attempts.filter(({ result }) => result === 'failed'),
+      ({ from }) => from,
+    ).map((failed) => ({
+      kind: 'peer-link',
+      severity: 'warning',
+      members: [failed[0].from],
+      cause: `${failed[0].from} cannot open new connections to its peers, so a member that restarts may not rejoin`,
+      evidence: failed.map(({ to, reason }) => `to ${to}: ${reason}`).join(', '),
+      next: 'do not restart any member yet; check the firewalls and routes to the peer port, and that the names in the peer URLs resolve',
+    })),
+  gaps: (attempts) =>
+    [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map(
+      (reason) => ruleGap(NEW_LINKS, expectedGap(reason)),
+    ),
 })

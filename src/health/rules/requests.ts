@@ -1,6 +1,7 @@
 import type { Watched } from '../../cluster/status/diagnosis.js'
 import { findingAmong, isFrequent, metricsRule, MINUTE_MS, SPAN_TEXT } from '../metrics.js'
 import { type HealthRule, memberRule, type RuleInput } from '../rule.js'
+import { expectedGap } from '../signal.js'
 import type { MetricsSignal } from '../signals.js'
 import { withCommas } from '../wording.js'
 import { slowDiskEvidence } from './slow-disk.js'
@@ -119,10 +120,19 @@ export const PROPOSALS_SUCCEED: HealthRule = metricsRule({
     ),
 })
 
-export const REQUESTS_SUCCEED: HealthRule = metricsRule({
+/** These releases export the gRPC counters of only one client listener (etcdserver/api/v3rpc/grpc.go). */
+const COUNTS_ONE_LISTENER = /^3\.6\.[0-5]$/
+
+export const REQUESTS_SUCCEED: HealthRule = memberRule({
   kind: 'failed-requests',
   title: 'Few requests fail',
   subject: 'failed requests',
+  signal: ({ metrics, health }, input) =>
+    metrics?.ok &&
+    COUNTS_ONE_LISTENER.test(health.version) &&
+    !shareEvidence(failedCalls(metrics.value), input)
+      ? expectedGap('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
+      : metrics,
   evaluate: (members, input) =>
     findingAmong(
       // An outage or an alarm already explains the failures, among which are those of this check.

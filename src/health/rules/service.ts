@@ -9,7 +9,7 @@ import { describeServiceDown, exitClause, hasCrashed, isEnabledAtBoot } from '..
 
 export const SERVICE_RUNNING = memberRule({
   kind: 'stopped',
-  title: 'Every service is running',
+  title: 'No member is down because its service has stopped',
   subject: 'service states',
   signal: (member) => hostSignal(member, 'service'),
   evaluate: (members, input) =>
@@ -112,7 +112,7 @@ export const NO_RECENT_RESTARTS = memberRule({
 
 export const STARTS_AT_BOOT = memberRule({
   kind: 'boot',
-  title: 'Every member would start at boot',
+  title: 'Every unit is enabled, and has the files that it needs to start',
   subject: 'start at boot',
   signal: (member) => hostSignal(member, 'boot'),
   evaluate: (members) =>

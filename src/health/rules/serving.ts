@@ -21,6 +21,7 @@ import { describeEndpoint, type EndpointHealth, type HealthProblem, type Uncheck
 export const SERVING = clusterRule({
   kind: 'down',
   title: 'Every endpoint is healthy',
+  narrowerTitles: { metrics: 'Every member reports at its metrics port that it is healthy' },
   subject: 'the health of the endpoints',
   // A missing answer is what this rule reports.
   signal: ({ members }) => knownSignal(members),

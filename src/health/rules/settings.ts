@@ -37,7 +37,7 @@ const isLoopbackUrl = (url: string): boolean => isLoopbackAddress(bareHost(urlHo
 /** Loopback is right for a member that serves only its own host, which the check then reaches there too. */
 export const ADVERTISES_OWN_ADDRESS = clusterRule({
   kind: 'settings',
-  title: 'Every member advertises a URL that other hosts can use',
+  title: 'No member advertises only a loopback URL',
   subject: 'the advertised client URLs',
   signal: ({ ports, state }) => {
     if (ports) return NOT_AT_METRICS_PORT
@@ -62,7 +62,7 @@ export const ADVERTISES_OWN_ADDRESS = clusterRule({
 /** Listeners that are not advertised go unnoticed. */
 export const ADVERTISES_TLS = clusterRule({
   kind: 'no-tls',
-  title: 'Every client URL uses TLS',
+  title: 'Every advertised client URL uses TLS',
   subject: 'the advertised client URLs',
   signal: ({ knowsListeners, state }) =>
     knowsListeners || state.members.length === 0 ? undefined : knownSignal(state.members),

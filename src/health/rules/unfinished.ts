@@ -5,7 +5,7 @@ import { expectedGap, knownSignal } from '../signal.js'
 
 export const CLUSTER_VERSION = clusterRule({
   kind: 'cluster-version',
-  title: 'No upgrade or downgrade is unfinished',
+  title: 'No minor upgrade or downgrade is unfinished',
   subject: 'the cluster version',
   signal: ({ state, changesRelease }) => {
     const minors = new Set(state.endpoints.flatMap(({ version }) => (version === '' ? [] : minorOf(version))))

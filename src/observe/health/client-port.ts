@@ -13,14 +13,19 @@ export type ClientPortProbe = (member: Target) => Promise<Answer<ClientPortReach
 /** With two, one host's own network trouble is not blamed on the member, and the cost stays linear. */
 const SOURCE_HOSTS = 2
 
+/** Returns the hosts that follow a member's own, from which its ports are tested. */
+export const sourceHosts = <Host extends HostSession>(name: string, hosts: readonly Host[]): Host[] => {
+  const own = hosts.findIndex(({ member }) => member === name)
+  return [...hosts.slice(own + 1), ...hosts.slice(0, Math.max(0, own))].slice(0, SOURCE_HOSTS)
+}
+
 const probeClientPort = async (
   { name, address, clientUrl }: Target,
   sessions: readonly HostSession[],
   connect: Connect,
 ): Promise<Answer<ClientPortReach>> => {
   if (isLoopbackAddress(address)) return { ok: false, reason: 'the client URL is a loopback address' }
-  const own = sessions.findIndex(({ member }) => member === name)
-  const sources = [...sessions.slice(own + 1), ...sessions.slice(0, Math.max(0, own))].slice(0, SOURCE_HOSTS)
+  const sources = sourceHosts(name, sessions)
   if (sources.length === 0) return { ok: false, reason: 'there is no other host to connect from' }
   const port = portOf(clientUrl)
   const pending = sources.map(async (from) => ({
@@ -44,7 +49,7 @@ const connectByForwarding: Connect = async (from, address, port) =>
     ? tryPortByForwarding(from, address, port)
     : { outcome: 'unknown', reason: 'the client URL has a DNS name' }
 
-const connectWithFallback: Connect = async (...route) => {
+export const connectWithFallback: Connect = async (...route) => {
   const attempt = await connectByForwarding(...route)
   return attempt.outcome === 'unknown' ? tryPortWithBash(...route) : attempt
 }

@@ -60,7 +60,7 @@ export interface HealthProbe {
  */
 export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<ClusterAnswers> => {
   const { endpoints, from, prefetch } = probe
-  if (from.length === 0) throw new Error('there is no place to ask from')
+  if (from.length === 0) return noAnswers(endpoints)
   const runners = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run)
   const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt))
   const row = async ({ endpoint, name, own }: ProbedEndpoint, index: number): Promise<EndpointAnswers> => {
@@ -92,6 +92,16 @@ export const probeHealth = async (probe: HealthProbe, attempt = 0): Promise<Clus
   const denying = (await checked).find((_, index) => rows[index]!.identity?.ok)
   const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, ALARMS)
   return { endpoints: await withOwnLists(rows, await checked), members, alarms }
+}
+
+/** A member that another tool installed is queried with the files of a running etcd. */
+const noAnswers = (endpoints: readonly ProbedEndpoint[]): ClusterAnswers => {
+  const none = { ok: false, reason: 'etcd runs on no host that was reached' } as const
+  return {
+    endpoints: endpoints.map(({ endpoint, name }) => ({ endpoint, name, health: none, status: none })),
+    members: none,
+    alarms: none,
+  }
 }
 
 /** `endpoint health` commits a request only since etcdctl 3.5.0 (etcdctl/ctlv3/command/ep_command.go). */

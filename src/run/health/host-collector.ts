@@ -1,5 +1,6 @@
 import type { Site } from '../../host/site.js'
 import { startClientPortSurvey } from '../../observe/health/client-port.js'
+import { startPeerPortSurvey } from '../../observe/health/peer-ports.js'
 import { waitAtMost } from '../../time/abort.js'
 import { findUnfinishedRestore } from '../restore/unfinished.js'
 import type { Run } from '../run.js'
@@ -28,6 +29,7 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
   const atStart = inspectRunningMembers(run, sites)
   let running = atStart
   let finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
+  const finishPeerSurvey = startPeerPortSurvey(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
     details: async ({ verdict, passedAtOnce }) => {
@@ -35,16 +37,18 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
         running = inspectRunningMembers(run, sites)
         finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
       }
-      const [{ members, otherRun }, raft, unfinishedRestore] = await Promise.all([
+      const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name))
+      const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
         running,
+        finishPeerSurvey(serving),
         findRaftMismatches(verdict, sites),
         running.then(({ mayBeRestoring }) => (mayBeRestoring ? findUnfinishedRestore(sites) : undefined)),
       ])
-      const ports = await finishSurvey(verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name)))
+      const ports = await finishSurvey(serving)
       const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }))
       // A run that has ended since the start explains failed attempts, but no error that remains.
       const ended = verdict.healthy ? (await atStart).otherRun : undefined
-      return { members: withPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended }
+      return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended }
     },
   })
   return {

@@ -1,3 +1,4 @@
+import { canQuery } from '../../host/as-member.js'
 import { serviceState, type ServiceState } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import type { Run } from '../run.js'
@@ -22,6 +23,8 @@ export const isClusterStopped = async (
   { inputs: { desired } }: Run,
   sites: readonly Site[],
 ): Promise<boolean> => {
+  // The search found no running member, so the check could not query one that starts later.
+  if (!sites.some(canQuery)) return true
   // A container engine may start its containers at any moment.
   const services = sites.filter(
     ({ discovery }) => discovery === undefined || discovery.serviceName !== undefined,

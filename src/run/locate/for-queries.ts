@@ -123,7 +123,9 @@ const searchHosts = async (
 ): Promise<Located> => {
   const { desired, givenPlaces } = run.inputs
   const hosts = await Promise.all(sessions.map((session) => searchHost(session, memberOn(desired, session))))
-  const choice = chooseCluster(hosts, givenPlaces)
+  // A health check reports why each member has stopped.
+  const state = isHealthCheck(desired.operation) ? 'running or stopped' : 'running'
+  const choice = chooseCluster(hosts, givenPlaces, state)
   if (choice.kind === 'none' && hasCopies) return locatedByInputs(desired, sessions)
   if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
   const { etcds, model } = choice
@@ -137,7 +139,7 @@ const searchHosts = async (
       makeSite(session, desired, await discoverMember(run, session, memberOn(atUrls, session), etcds[index])),
     ),
   )
-  if (hasCopies && !unnamed.some(canQuery)) return locatedByInputs(desired, sessions)
+  if (hasCopies && model.running && !unnamed.some(canQuery)) return locatedByInputs(desired, sessions)
   requireToolkits(run, unnamed)
   const members = withListedNames(atUrls.members, await requireMemberList(atUrls, unnamed.filter(canQuery)))
   const found = withDataOf(withPortsOf({ ...desired, members }, model), model, givenPlaces.dataDir)

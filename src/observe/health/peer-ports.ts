@@ -1,0 +1,46 @@
+/**
+ * Tests whether the members' hosts can open new connections to the peer ports. Connections that are open
+ * survive a stateful firewall or a failed name server, so the metrics show neither until a member restarts.
+ */
+import { isLoopbackAddress, peerAddressOf } from '../../cluster/addresses.js'
+import { type Member, portOf } from '../../cluster/member.js'
+import type { PeerPortAttempt } from '../../cluster/status/peer-links.js'
+import type { Site } from '../../host/site.js'
+import { type PortAttempt, tryPortWithBash } from '../../host/try-port.js'
+import { connectWithFallback, sourceHosts } from './client-port.js'
+
+/** The errors of getaddrinfo(3) in glibc. */
+const UNRESOLVED = /name or service not known|failure in name resolution|no address associated/i
+
+const resultOf = ({ outcome, reason }: PortAttempt, { discovery }: Site): PeerPortAttempt['result'] => {
+  if (outcome === 'open') return 'open'
+  // A container may resolve names that its host does not know.
+  const isUnresolved = UNRESOLVED.test(reason) && !discovery?.process?.container
+  return outcome !== 'unknown' || isUnresolved ? 'failed' : 'untested'
+}
+
+const startAttempt = (site: Site, member: Pick<Member, 'name' | 'peerUrl'>) => {
+  const [address, port] = [peerAddressOf(member), portOf(member.peerUrl)]
+  const route = { from: site.member, to: member.name }
+  const first = isLoopbackAddress(address) ? undefined : connectWithFallback(site, address, port)
+  return async (serving: readonly string[]): Promise<PeerPortAttempt> => {
+    if (first === undefined)
+      return { ...route, result: 'untested', reason: 'a peer URL is a loopback address' }
+    if (!serving.includes(route.from) || !serving.includes(route.to))
+      return { ...route, result: 'untested', reason: 'a member is down' }
+    // The member may have been starting. bash times its attempt on the host, so slow SSH cannot fail it.
+    const last = (await first).outcome === 'open' ? await first : await tryPortWithBash(site, address, port)
+    return { ...route, result: resultOf(last, site), reason: last.reason }
+  }
+}
+
+/** Starts the attempts now. Call the result with the members that serve. It never rejects. */
+export const startPeerPortSurvey = (
+  members: readonly Pick<Member, 'name' | 'peerUrl'>[],
+  sites: readonly Site[],
+): ((serving: readonly string[]) => Promise<readonly PeerPortAttempt[]>) => {
+  const attempts = members.flatMap((member) =>
+    sourceHosts(member.name, sites).map((site) => startAttempt(site, member)),
+  )
+  return (serving) => Promise.all(attempts.map((finish) => finish(serving)))
+}
