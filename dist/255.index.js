@@ -5973,8 +5973,8 @@ const deleteBaseline = async (site) => {
 	await runBaselineScript(site, 'delete');
 };
 
-// EXTERNAL MODULE: ./src/observe/health/client-port.ts + 1 modules
-var health_client_port = __webpack_require__(21744);
+// EXTERNAL MODULE: ./src/observe/health/client-port.ts
+var health_client_port = __webpack_require__(38578);
 // EXTERNAL MODULE: ./src/health/signal.ts
 var signal = __webpack_require__(34144);
 // EXTERNAL MODULE: ./src/observe/health/host-signals.ts
@@ -6007,7 +6007,7 @@ const readHostForGate = async (site) => {
 };
 const sshHealthHosts = (sites, memberOf) => {
 	const siteOf = (name) => sites.find(({ member }) => member === name);
-	const probe = (0,health_client_port/* clientPortProbe */.Z)(sites);
+	const probe = (0,health_client_port/* clientPortProbe */.ZE)(sites);
 	const closed = new Set();
 	return {
 		load: async () => {
@@ -11364,8 +11364,8 @@ const measureDatabase = async (site, { dbSize = LARGE_DATABASE }, onRows) => {
 
 // EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts
-var host_collector = __webpack_require__(49506);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
+var host_collector = __webpack_require__(46902);
 ;// CONCATENATED MODULE: ./src/run/health/diagnose.ts
 
 
@@ -13091,4 +13091,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '582d8486d930a2abc5dd20fee2a864920422d849cc8937af42b97a92033ac9fb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f58e05c72375d6a6d2e845830d1d42fb01953140af420b66262c5fbc42b0ef96') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -443,8 +443,8 @@ var versions = __webpack_require__(80572);
 var upgrade_evidence = __webpack_require__(92694);
 // EXTERNAL MODULE: ./src/run/health/check.ts + 1 modules
 var check = __webpack_require__(94517);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts
-var host_collector = __webpack_require__(49506);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
+var host_collector = __webpack_require__(46902);
 ;// CONCATENATED MODULE: ./src/run/deploy/upgrade-evidence.ts
 
 
@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '582d8486d930a2abc5dd20fee2a864920422d849cc8937af42b97a92033ac9fb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f58e05c72375d6a6d2e845830d1d42fb01953140af420b66262c5fbc42b0ef96') throw new Error('etcd-deploy was updated during this run; run it again');

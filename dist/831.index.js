@@ -3983,7 +3983,7 @@ const fatalLogText = (complaints) => {
 	return fatal !== '' && cause ? `${cause.text} / ${fatal}` : fatal;
 };
 const latestProblemText = (complaints) => complaints.findLast(({ weight, text }) => weight !== 'plain' && !PORT_TEST.test(text))?.text ?? '';
-const PORT_TEST = /^rejected connection(?: on client endpoint)?: EOF$/;
+const PORT_TEST = /^rejected connection(?: on (?:client|peer) endpoint)?: EOF$/;
 const sanitizeClause = (text) => {
 	const line = text
 		.replace(/\p{Cc}+/gu, ' ')
@@ -8823,6 +8823,7 @@ const blameOnStrays = (members, { from }) => ({
 const ONE_LEADER = (0,rule/* clusterRule */.pR)({
 	kind: 'leader',
 	title: 'All agree on one leader',
+	narrowerTitles: { metrics: 'Exactly one member leads' },
 	subject: 'the leader',
 	signal: (input) => (0,rule/* gapIfSilent */.zX)(input) ?? (0,signal/* knownSignal */.GK)(input.state),
 	evaluate: (state, input) => {
@@ -8969,6 +8970,7 @@ const SHORT_LIVED_MS = 1.5 * issue/* DAY_MS */.sO;
 const VALID_CERTIFICATES = (0,rule/* memberRule */.Rc)({
 	kind: 'certificates',
 	title: 'No certificate is due for renewal',
+	narrowerTitles: { endpoints: 'No certificate of a client port is due for renewal' },
 	subject: 'when the certificates expire',
 	signal: ({ certificates, health }) => certificates?.ok &&
 		!(0,cluster_member/* isPlainUrl */.Aj)(health.endpoint) &&
@@ -9020,7 +9022,7 @@ const VALID_CLIENT_CERTIFICATE = (0,rule/* clusterRule */.pR)({
 });
 const CERTIFICATE_HAS_ADDRESS = (0,rule/* memberRule */.Rc)({
 	kind: 'certificates',
-	title: "Every certificate has its member's address",
+	title: 'No member is down because its certificate lacks its IP address',
 	subject: 'the addresses in the certificates',
 	signal: ({ health, certificates }, { from }) => from === 'hosts' && health.down && certificates?.ok ? certificates : undefined,
 	evaluate: (members) => members.flatMap(({ name, health, signal }) => {
@@ -9047,7 +9049,7 @@ var client_port = __webpack_require__(84220);
 
 const REACHABLE_CLIENT_PORTS = (0,rule/* memberRule */.Rc)({
 	kind: 'client-port',
-	title: 'Other hosts reach every client port',
+	title: 'Another host reaches each client port',
 	subject: 'whether the client port is reachable from other hosts',
 	signal: ({ clientPort }) => clientPort,
 	evaluate: (members) => {
@@ -9425,6 +9427,7 @@ var raft_members = __webpack_require__(94772);
 const MEMBERSHIP = (0,rule/* clusterRule */.pR)({
 	kind: 'members',
 	title: 'The members are the expected voters',
+	narrowerTitles: { endpoints: 'Every listed member is a voter that has started' },
 	subject: 'the member list',
 	signal: (input) => input.answers?.members.ok
 		? (0,signal/* knownSignal */.GK)(input)
@@ -9460,9 +9463,7 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 	signal: ({ atOdds, from }) => {
 		if (atOdds)
 			return (0,signal/* knownSignal */.GK)(atOdds);
-		if (from === 'hosts')
-			return undefined;
-		return (0,signal/* expectedGap */.Jz)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
+		return from === 'hosts' ? undefined : (0,rule/* gapWithoutRoot */.FE)(from);
 	},
 	evaluate: (atOdds) => atOdds.flatMap(({ member, works, says }) => {
 		const finding = { kind: 'raft', members: [member], ...(0,health_finding/* memberCause */.Of)(member, says) };
@@ -9559,6 +9560,7 @@ var peer_links = __webpack_require__(67265);
 
 
 
+
 const LINKS = { kind: 'peer-link', subject: 'peer connections' };
 const silentMembers = (links, { state, members }) => {
 	const connected = links.flatMap(({ peers }) => (peers ? [peers] : []));
@@ -9570,7 +9572,7 @@ const silentMembers = (links, { state, members }) => {
 };
 const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 	...LINKS,
-	title: 'Every member reaches every other one',
+	title: 'Every member is connected to every other one',
 	signal: ({ links }) => links && (0,signal/* knownSignal */.GK)(links),
 	evaluate: (links, input) => {
 		const silent = silentMembers(links, input);
@@ -9601,6 +9603,34 @@ const PEER_LINKS = (0,rule/* clusterRule */.pR)({
 				: []),
 		];
 	},
+});
+const NEW_LINKS = { kind: 'peer-link', subject: 'whether a restarted member could reach its peers' };
+const NEW_PEER_CONNECTIONS = (0,rule/* clusterRule */.pR)({
+	...NEW_LINKS,
+	title: 'Every peer port accepts new TCP connections',
+	signal: ({ links, peerPorts, from }) => {
+		if (links === undefined || links.length === 1)
+			return undefined;
+		if (from !== 'hosts')
+			return (0,rule/* gapWithoutRoot */.FE)(from);
+		if (peerPorts === undefined)
+			return undefined;
+		// The rule above reports that link, with the same kind and member.
+		if ((0,peer_links/* deadLinks */.GK)(links).length > 0)
+			return (0,signal/* expectedGap */.Jz)('a connection between members is already missing');
+		return peerPorts.length > 0
+			? (0,signal/* knownSignal */.GK)(peerPorts)
+			: (0,signal/* expectedGap */.Jz)('there is no other host to connect from');
+	},
+	evaluate: (attempts) => (0,group_by/* groupBy */.$)(attempts.filter(({ result }) => result === 'failed'), ({ from }) => from).map((failed) => ({
+		kind: 'peer-link',
+		severity: 'warning',
+		members: [failed[0].from],
+		cause: `${failed[0].from} cannot open new connections to its peers, so a member that restarts may not rejoin`,
+		evidence: failed.map(({ to, reason }) => `to ${to}: ${reason}`).join(', '),
+		next: 'do not restart any member yet; check the firewalls and routes to the peer port, and that the names in the peer URLs resolve',
+	})),
+	gaps: (attempts) => [...new Set(attempts.flatMap(({ result, reason }) => (result === 'untested' ? reason : [])))].map((reason) => (0,rule/* ruleGap */.jr)(NEW_LINKS, (0,signal/* expectedGap */.Jz)(reason))),
 });
 
 // EXTERNAL MODULE: ./src/health/rules/requests.ts
@@ -9661,7 +9691,7 @@ const reasonsForPartialComparison = (matching, { state, from }) => {
 
 const SERVICE_RUNNING = (0,rule/* memberRule */.Rc)({
 	kind: 'stopped',
-	title: 'Every service is running',
+	title: 'No member is down because its service has stopped',
 	subject: 'service states',
 	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'service'),
 	evaluate: (members, input) => members
@@ -9750,7 +9780,7 @@ const NO_RECENT_RESTARTS = (0,rule/* memberRule */.Rc)({
 });
 const STARTS_AT_BOOT = (0,rule/* memberRule */.Rc)({
 	kind: 'boot',
-	title: 'Every member would start at boot',
+	title: 'Every unit is enabled, and has the files that it needs to start',
 	subject: 'start at boot',
 	signal: (member) => (0,host_signals/* hostSignal */.B)(member, 'boot'),
 	evaluate: (members) => members.flatMap(({ name, health, signal: { service, missing, foreign, unreadable, shadowed } }) => {
@@ -9861,7 +9891,7 @@ const SETTING_ADVICE = (0,rule/* memberRule */.Rc)({
 const isLoopbackUrl = (url) => (0,addresses/* isLoopbackAddress */.Ow)((0,cluster_member/* bareHost */.n0)((0,cluster_member/* urlHostname */.ry)(url)));
 const ADVERTISES_OWN_ADDRESS = (0,rule/* clusterRule */.pR)({
 	kind: 'settings',
-	title: 'Every member advertises a URL that other hosts can use',
+	title: 'No member advertises only a loopback URL',
 	subject: 'the advertised client URLs',
 	signal: ({ ports, state }) => {
 		if (ports)
@@ -9885,7 +9915,7 @@ const ADVERTISES_OWN_ADDRESS = (0,rule/* clusterRule */.pR)({
 });
 const ADVERTISES_TLS = (0,rule/* clusterRule */.pR)({
 	kind: 'no-tls',
-	title: 'Every client URL uses TLS',
+	title: 'Every advertised client URL uses TLS',
 	subject: 'the advertised client URLs',
 	signal: ({ knowsListeners, state }) => knowsListeners || state.members.length === 0 ? undefined : (0,signal/* knownSignal */.GK)(state.members),
 	evaluate: (listed, { state, members }) => listed.flatMap(({ id, name, clientUrls }) => {
@@ -9919,7 +9949,7 @@ var slow_link = __webpack_require__(91026);
 
 const CLUSTER_VERSION = (0,rule/* clusterRule */.pR)({
 	kind: 'cluster-version',
-	title: 'No upgrade or downgrade is unfinished',
+	title: 'No minor upgrade or downgrade is unfinished',
 	subject: 'the cluster version',
 	signal: ({ state, changesRelease }) => {
 		const minors = new Set(state.endpoints.flatMap(({ version }) => (version === '' ? [] : (0,cluster_version/* minorOf */.Hs)(version))));
@@ -10007,6 +10037,7 @@ const HEALTH_RULES = [
 	STARTS_AT_BOOT,
 	CLOCKS_IN_SYNC,
 	PEER_LINKS,
+	NEW_PEER_CONNECTIONS,
 	slow_link/* FAST_LINKS */.r,
 	requests/* FAST_REQUESTS */.ku,
 	requests/* WATCHERS_KEEP_UP */.Gc,
@@ -10365,6 +10396,7 @@ const asSymptomOf = ({ kind, next, nextRun, fixFirst, nextInDiagnosis }, symptom
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FE: function() { return /* binding */ gapWithoutRoot; },
 /* harmony export */   Rc: function() { return /* binding */ memberRule; },
 /* harmony export */   _z: function() { return /* binding */ NOT_AT_METRICS_PORT; },
 /* harmony export */   jr: function() { return /* binding */ ruleGap; },
@@ -10384,9 +10416,13 @@ const clusterRule = (rule) => ({
 		const signal = rule.signal(input);
 		if (signal === undefined)
 			return undefined;
-		return signal.ok
-			? { findings: rule.evaluate(signal.value, input), gaps: rule.gaps?.(signal.value, input) ?? [] }
-			: { findings: [], gaps: [ruleGap(rule, signal)] };
+		if (!signal.ok)
+			return { findings: [], gaps: [ruleGap(rule, signal)] };
+		return {
+			title: rule.narrowerTitles?.[input.from] ?? rule.title,
+			findings: rule.evaluate(signal.value, input),
+			gaps: rule.gaps?.(signal.value, input) ?? [],
+		};
 	},
 });
 const memberRule = (rule) => ({
@@ -10401,6 +10437,7 @@ const memberRule = (rule) => ({
 			return signal?.ok ? { ...member, signal: signal.value } : [];
 		});
 		return {
+			title: rule.narrowerTitles?.[input.from] ?? rule.title,
 			findings: rule.evaluate(read, input).map((finding) => ({ kind: rule.kind, ...finding })),
 			gaps: memberGaps(rule, input.members, signals),
 		};
@@ -10426,6 +10463,7 @@ const clusterErrors = (kind, causes, step) => causes.map((cause) => ({
 	...(typeof cause === 'string' ? { cause } : cause),
 	...step,
 }));
+const gapWithoutRoot = (from) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)(from === 'metrics' ? 'this needs root' : 'this needs a login to the hosts');
 const NOT_AT_METRICS_PORT = (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)('this needs root or endpoints');
 const gapIfSilent = ({ state }) => state.endpoints.every(({ memberId }) => memberId === '')
 	? (0,_signal_js__WEBPACK_IMPORTED_MODULE_1__/* .expectedGap */ .Jz)('no member reports its status')
@@ -10654,9 +10692,11 @@ const isDisruptedByRun = (verdict) => verdict?.findings.some(({ kind, isRootCaus
 /* harmony export */ });
 /* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(62831);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(98330);
+/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(34144);
 /* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(76010);
 /* harmony import */ var _slow_disk_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77551);
 /* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(91026);
+
 
 
 
@@ -10730,10 +10770,16 @@ const PROPOSALS_SUCCEED = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metrics
 		next: 'search the journal for "lost leader" and "slow fdatasync"; if neither appears, give the clients longer timeouts',
 	})),
 });
-const REQUESTS_SUCCEED = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricsRule */ .gx)({
+const COUNTS_ONE_LISTENER = /^3\.6\.[0-5]$/;
+const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule */ .Rc)({
 	kind: 'failed-requests',
 	title: 'Few requests fail',
 	subject: 'failed requests',
+	signal: ({ metrics, health }, input) => metrics?.ok &&
+		COUNTS_ONE_LISTENER.test(health.version) &&
+		!shareEvidence(failedCalls(metrics.value), input)
+		? (0,_signal_js__WEBPACK_IMPORTED_MODULE_5__/* .expectedGap */ .Jz)('etcd 3.6.0 to 3.6.5 counts the requests of only one client listener')
+		: metrics,
 	evaluate: (members, input) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .findingAmong */ .aP)(
 	// An outage or an alarm already explains the failures, among which are those of this check.
 	members.filter(({ health }) => !health.down && input.state.alarms === undefined), ({ signal }) => shareEvidence(failedCalls(signal), input), (names) => ({
@@ -10773,6 +10819,7 @@ const REQUESTS_SUCCEED = (0,_metrics_js__WEBPACK_IMPORTED_MODULE_0__/* .metricsR
 const SERVING = (0,_rule_js__WEBPACK_IMPORTED_MODULE_2__/* .clusterRule */ .pR)({
 	kind: 'down',
 	title: 'Every endpoint is healthy',
+	narrowerTitles: { metrics: 'Every member reports at its metrics port that it is healthy' },
 	subject: 'the health of the endpoints',
 	// A missing answer is what this rule reports.
 	signal: ({ members }) => (0,_signal_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSignal */ .GK)(members),
@@ -14711,6 +14758,63 @@ const removeTemporary = async (site, snapshotDir, { roots = _roll_js__WEBPACK_IM
 		walDir,
 	];
 	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_0__/* .runScript */ .j3)(site, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['remove-temporary'], args, timeoutMs: 90_000 });
+};
+
+
+/***/ }),
+
+/***/ 43367:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   T: function() { return /* binding */ tryPortWithBash; },
+/* harmony export */   l: function() { return /* binding */ tryPortByForwarding; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _ssh_port_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(18143);
+/* harmony import */ var _network_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(26256);
+
+
+
+const CONNECT_SECONDS = 2;
+const OPEN = { outcome: 'open', reason: '' };
+const TIMED_OUT = { outcome: 'timeout', reason: `no answer within ${CONNECT_SECONDS} s` };
+const NETWORK_ERROR = /connection refused|no route to host|(?:network|host) is unreachable/i;
+const failedAttempt = (message) => {
+	const [error] = NETWORK_ERROR.exec(message) ?? [];
+	return error
+		? { outcome: 'rejected', reason: error.toLowerCase() }
+		: { outcome: 'unknown', reason: message };
+};
+const tryPortByForwarding = async (session, address, port) => {
+	try {
+		const stream = await session.openTcp(address, port, CONNECT_SECONDS * 1000);
+		stream.destroy();
+		return OPEN;
+	}
+	catch (error) {
+		if (!(error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_1__/* .OpenFailure */ .B))
+			return { outcome: 'unknown', reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(error) };
+		if (error.kind === 'prohibited')
+			return { outcome: 'unknown', reason: 'SSH port forwarding is disabled' };
+		return error.kind === 'timeout' ? TIMED_OUT : failedAttempt(error.message);
+	}
+};
+const tryPortWithBash = async (session, address, port) => {
+	try {
+		const reach = await (0,_network_js__WEBPACK_IMPORTED_MODULE_2__/* .reachFromHost */ .gK)(session, address, port, {
+			timeoutSeconds: CONNECT_SECONDS,
+			readSeconds: 0,
+		});
+		if (reach.kind === 'connected')
+			return OPEN;
+		if (reach.kind === 'timeout')
+			return TIMED_OUT;
+		return failedAttempt(reach.kind === 'refused' ? 'connection refused' : reach.reason);
+	}
+	catch (error) {
+		return { outcome: 'unknown', reason: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(error) };
+	}
 };
 
 
@@ -20680,84 +20784,33 @@ const openGateways = (desired, sites, tls) => {
 
 /***/ }),
 
-/***/ 21744:
+/***/ 38578:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  Z: function() { return /* binding */ clientPortProbe; },
-  h: function() { return /* binding */ startClientPortSurvey; }
-});
-
-// EXTERNAL MODULE: ./src/cluster/addresses.ts
-var addresses = __webpack_require__(52718);
-// EXTERNAL MODULE: ./src/cluster/member.ts
-var member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/failure.ts
-var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/ssh/port.ts
-var ssh_port = __webpack_require__(18143);
-// EXTERNAL MODULE: ./src/host/network.ts
-var network = __webpack_require__(26256);
-;// CONCATENATED MODULE: ./src/host/try-port.ts
-
-
-
-const CONNECT_SECONDS = 2;
-const OPEN = { outcome: 'open', reason: '' };
-const TIMED_OUT = { outcome: 'timeout', reason: `no answer within ${CONNECT_SECONDS} s` };
-const NETWORK_ERROR = /connection refused|no route to host|(?:network|host) is unreachable/i;
-const failedAttempt = (message) => {
-	const [error] = NETWORK_ERROR.exec(message) ?? [];
-	return error
-		? { outcome: 'rejected', reason: error.toLowerCase() }
-		: { outcome: 'unknown', reason: message };
-};
-const tryPortByForwarding = async (session, address, port) => {
-	try {
-		const stream = await session.openTcp(address, port, CONNECT_SECONDS * 1000);
-		stream.destroy();
-		return OPEN;
-	}
-	catch (error) {
-		if (!(error instanceof ssh_port/* OpenFailure */.B))
-			return { outcome: 'unknown', reason: (0,failure/* errorClause */.Y7)(error) };
-		if (error.kind === 'prohibited')
-			return { outcome: 'unknown', reason: 'SSH port forwarding is disabled' };
-		return error.kind === 'timeout' ? TIMED_OUT : failedAttempt(error.message);
-	}
-};
-const tryPortWithBash = async (session, address, port) => {
-	try {
-		const reach = await (0,network/* reachFromHost */.gK)(session, address, port, {
-			timeoutSeconds: CONNECT_SECONDS,
-			readSeconds: 0,
-		});
-		if (reach.kind === 'connected')
-			return OPEN;
-		if (reach.kind === 'timeout')
-			return TIMED_OUT;
-		return failedAttempt(reach.kind === 'refused' ? 'connection refused' : reach.reason);
-	}
-	catch (error) {
-		return { outcome: 'unknown', reason: (0,failure/* errorClause */.Y7)(error) };
-	}
-};
-
-;// CONCATENATED MODULE: ./src/observe/health/client-port.ts
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   ZE: function() { return /* binding */ clientPortProbe; },
+/* harmony export */   bu: function() { return /* binding */ connectWithFallback; },
+/* harmony export */   hM: function() { return /* binding */ startClientPortSurvey; },
+/* harmony export */   n2: function() { return /* binding */ sourceHosts; }
+/* harmony export */ });
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52718);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16918);
+/* harmony import */ var _host_try_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(43367);
 
 
 
 const SOURCE_HOSTS = 2;
+const sourceHosts = (name, hosts) => {
+	const own = hosts.findIndex(({ member }) => member === name);
+	return [...hosts.slice(own + 1), ...hosts.slice(0, Math.max(0, own))].slice(0, SOURCE_HOSTS);
+};
 const probeClientPort = async ({ name, address, clientUrl }, sessions, connect) => {
-	if ((0,addresses/* isLoopbackAddress */.Ow)(address))
+	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_1__/* .isLoopbackAddress */ .Ow)(address))
 		return { ok: false, reason: 'the client URL is a loopback address' };
-	const own = sessions.findIndex(({ member }) => member === name);
-	const sources = [...sessions.slice(own + 1), ...sessions.slice(0, Math.max(0, own))].slice(0, SOURCE_HOSTS);
+	const sources = sourceHosts(name, sessions);
 	if (sources.length === 0)
 		return { ok: false, reason: 'there is no other host to connect from' };
-	const port = (0,member/* portOf */.HM)(clientUrl);
+	const port = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .portOf */ .HM)(clientUrl);
 	const pending = sources.map(async (from) => ({
 		from: from.member,
 		...(await connect(from, address, port)),
@@ -20769,14 +20822,14 @@ const probeClientPort = async ({ name, address, clientUrl }, sessions, connect) 
 		return { ok: false, reason: attempts[0].reason };
 	const isOpen = made.some(({ outcome }) => outcome === 'open');
 	const evidence = isOpen ? '' : made.map(({ from, reason }) => `from ${from}: ${reason}`).join(', ');
-	return { ok: true, value: { address: `${(0,member/* urlHostname */.ry)(clientUrl)}:${port}`, isOpen, evidence } };
+	return { ok: true, value: { address: `${(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .urlHostname */ .ry)(clientUrl)}:${port}`, isOpen, evidence } };
 };
-const connectByForwarding = async (from, address, port) => (0,member/* isIpAddress */.oX)(address)
-	? tryPortByForwarding(from, address, port)
+const connectByForwarding = async (from, address, port) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .isIpAddress */ .oX)(address)
+	? (0,_host_try_port_js__WEBPACK_IMPORTED_MODULE_0__/* .tryPortByForwarding */ .l)(from, address, port)
 	: { outcome: 'unknown', reason: 'the client URL has a DNS name' };
 const connectWithFallback = async (...route) => {
 	const attempt = await connectByForwarding(...route);
-	return attempt.outcome === 'unknown' ? tryPortWithBash(...route) : attempt;
+	return attempt.outcome === 'unknown' ? (0,_host_try_port_js__WEBPACK_IMPORTED_MODULE_0__/* .tryPortWithBash */ .T)(...route) : attempt;
 };
 const isPortOpen = (answer) => answer?.ok === true && answer.value.isOpen;
 const clientPortProbe = (sessions) => (member) => probeClientPort(member, sessions, connectWithFallback);
@@ -21311,7 +21364,7 @@ const pipelinedText = ({ url, headers = {}, body }) => [
 const probeHealth = async (probe, attempt = 0) => {
 	const { endpoints, from, prefetch } = probe;
 	if (from.length === 0)
-		throw new Error('there is no place to ask from');
+		return noAnswers(endpoints);
 	const runners = from.map((run, index) => prefetch?.(index, commandsIfHealthy(probe, index)) ?? run);
 	const checks = endpoints.map((target) => checkEndpoint({ ...probe, from: runners }, target, attempt));
 	const row = async ({ endpoint, name, own }, index) => {
@@ -21338,6 +21391,14 @@ const probeHealth = async (probe, attempt = 0) => {
 	const denying = (await checked).find((_, index) => rows[index].identity?.ok);
 	const alarms = inStatuses.ok || !denying ? inStatuses : await askIfReached(denying, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .ALARMS */ .Pu);
 	return { endpoints: await withOwnLists(rows, await checked), members, alarms };
+};
+const noAnswers = (endpoints) => {
+	const none = { ok: false, reason: 'etcd runs on no host that was reached' };
+	return {
+		endpoints: endpoints.map(({ endpoint, name }) => ({ endpoint, name, health: none, status: none })),
+		members: none,
+		alarms: none,
+	};
 };
 const withWriteTested = async ({ health, route }) => {
 	if (!health.ok || !health.value.healthy)
@@ -33862,22 +33923,75 @@ const enforceFailOn = ({ inputs: { desired }, progress }) => {
 
 /***/ }),
 
-/***/ 49506:
+/***/ 46902:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   k: function() { return /* binding */ hostCollector; }
-/* harmony export */ });
-/* harmony import */ var _observe_health_client_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(21744);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2343);
-/* harmony import */ var _restore_unfinished_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(86763);
-/* harmony import */ var _client_collector_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(19699);
-/* harmony import */ var _metrics_sources_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98882);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67050);
-/* harmony import */ var _raft_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(17579);
-/* harmony import */ var _read_latency_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(39847);
-/* harmony import */ var _running_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(27429);
-/* harmony import */ var _stopped_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(29509);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  k: function() { return /* binding */ hostCollector; }
+});
+
+// EXTERNAL MODULE: ./src/observe/health/client-port.ts
+var client_port = __webpack_require__(38578);
+// EXTERNAL MODULE: ./src/cluster/addresses.ts
+var addresses = __webpack_require__(52718);
+// EXTERNAL MODULE: ./src/cluster/member.ts
+var cluster_member = __webpack_require__(16918);
+// EXTERNAL MODULE: ./src/host/try-port.ts
+var try_port = __webpack_require__(43367);
+;// CONCATENATED MODULE: ./src/observe/health/peer-ports.ts
+
+
+
+
+const UNRESOLVED = /name or service not known|failure in name resolution|no address associated/i;
+const resultOf = ({ outcome, reason }, { discovery }) => {
+	if (outcome === 'open')
+		return 'open';
+	// A container may resolve names that its host does not know.
+	const isUnresolved = UNRESOLVED.test(reason) && !discovery?.process?.container;
+	return outcome !== 'unknown' || isUnresolved ? 'failed' : 'untested';
+};
+const startAttempt = (site, member) => {
+	const [address, port] = [(0,addresses/* peerAddressOf */.uN)(member), (0,cluster_member/* portOf */.HM)(member.peerUrl)];
+	const route = { from: site.member, to: member.name };
+	const first = (0,addresses/* isLoopbackAddress */.Ow)(address) ? undefined : (0,client_port/* connectWithFallback */.bu)(site, address, port);
+	return async (serving) => {
+		if (first === undefined)
+			return { ...route, result: 'untested', reason: 'a peer URL is a loopback address' };
+		if (!serving.includes(route.from) || !serving.includes(route.to))
+			return { ...route, result: 'untested', reason: 'a member is down' };
+		// The member may have been starting. bash times its attempt on the host, so slow SSH cannot fail it.
+		const last = (await first).outcome === 'open' ? await first : await (0,try_port/* tryPortWithBash */.T)(site, address, port);
+		return { ...route, result: resultOf(last, site), reason: last.reason };
+	};
+};
+const startPeerPortSurvey = (members, sites) => {
+	const attempts = members.flatMap((member) => (0,client_port/* sourceHosts */.n2)(member.name, sites).map((site) => startAttempt(site, member)));
+	return (serving) => Promise.all(attempts.map((finish) => finish(serving)));
+};
+
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/run/restore/unfinished.ts
+var unfinished = __webpack_require__(86763);
+// EXTERNAL MODULE: ./src/run/health/client-collector.ts
+var client_collector = __webpack_require__(19699);
+// EXTERNAL MODULE: ./src/run/health/metrics-sources.ts
+var metrics_sources = __webpack_require__(98882);
+// EXTERNAL MODULE: ./src/run/health/metrics.ts + 1 modules
+var metrics = __webpack_require__(67050);
+// EXTERNAL MODULE: ./src/run/health/raft-members.ts
+var raft_members = __webpack_require__(17579);
+// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
+var read_latency = __webpack_require__(39847);
+// EXTERNAL MODULE: ./src/run/health/running-members.ts
+var running_members = __webpack_require__(27429);
+// EXTERNAL MODULE: ./src/run/health/stopped.ts
+var stopped = __webpack_require__(29509);
+;// CONCATENATED MODULE: ./src/run/health/host-collector.ts
+
 
 
 
@@ -33890,33 +34004,36 @@ const enforceFailOn = ({ inputs: { desired }, progress }) => {
 
 const INSPECTION_WAIT_MS = 1000;
 const hostCollector = (run, sites, windowMs) => {
-	const atStart = (0,_running_members_js__WEBPACK_IMPORTED_MODULE_8__/* .inspectRunningMembers */ .v)(run, sites);
+	const atStart = (0,running_members/* inspectRunningMembers */.v)(run, sites);
 	let running = atStart;
-	let finishSurvey = (0,_observe_health_client_port_js__WEBPACK_IMPORTED_MODULE_0__/* .startClientPortSurvey */ .h)(run.inputs.desired.members, sites);
-	const collector = (0,_client_collector_js__WEBPACK_IMPORTED_MODULE_3__/* .clientCollector */ .f)(run, (0,_client_collector_js__WEBPACK_IMPORTED_MODULE_3__/* .probeFromHosts */ .G)(run, sites), {
-		isStopped: () => (0,_stopped_js__WEBPACK_IMPORTED_MODULE_9__/* .isClusterStopped */ .A)(run, sites),
+	let finishSurvey = (0,client_port/* startClientPortSurvey */.hM)(run.inputs.desired.members, sites);
+	const finishPeerSurvey = startPeerPortSurvey(run.inputs.desired.members, sites);
+	const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
+		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
 		details: async ({ verdict, passedAtOnce }) => {
 			if (!passedAtOnce) {
-				running = (0,_running_members_js__WEBPACK_IMPORTED_MODULE_8__/* .inspectRunningMembers */ .v)(run, sites);
-				finishSurvey = (0,_observe_health_client_port_js__WEBPACK_IMPORTED_MODULE_0__/* .startClientPortSurvey */ .h)(run.inputs.desired.members, sites);
+				running = (0,running_members/* inspectRunningMembers */.v)(run, sites);
+				finishSurvey = (0,client_port/* startClientPortSurvey */.hM)(run.inputs.desired.members, sites);
 			}
-			const [{ members, otherRun }, raft, unfinishedRestore] = await Promise.all([
+			const serving = verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name));
+			const [{ members, otherRun }, peerPorts, raft, unfinishedRestore] = await Promise.all([
 				running,
-				(0,_raft_members_js__WEBPACK_IMPORTED_MODULE_6__/* .findRaftMismatches */ .N)(verdict, sites),
-				running.then(({ mayBeRestoring }) => (mayBeRestoring ? (0,_restore_unfinished_js__WEBPACK_IMPORTED_MODULE_2__/* .findUnfinishedRestore */ .p)(sites) : undefined)),
+				finishPeerSurvey(serving),
+				(0,raft_members/* findRaftMismatches */.N)(verdict, sites),
+				running.then(({ mayBeRestoring }) => (mayBeRestoring ? (0,unfinished/* findUnfinishedRestore */.p)(sites) : undefined)),
 			]);
-			const ports = await finishSurvey(verdict.endpoints.flatMap(({ name, down }) => (down ? [] : name)));
+			const ports = await finishSurvey(serving);
 			const withPorts = members.map((member, index) => ({ ...member, clientPort: ports[index] }));
 			// A run that has ended since the start explains failed attempts, but no error that remains.
 			const ended = verdict.healthy ? (await atStart).otherRun : undefined;
-			return { members: withPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended };
+			return { members: withPorts, peerPorts, ...raft, unfinishedRestore, otherRun: otherRun ?? ended };
 		},
 	});
 	return {
-		...(0,_metrics_js__WEBPACK_IMPORTED_MODULE_5__/* .withMetrics */ .m)(run, collector, { sources: (0,_metrics_sources_js__WEBPACK_IMPORTED_MODULE_4__/* .metricsFromHosts */ .XP)(run, sites), sites, windowMs }),
+		...(0,metrics/* withMetrics */.m)(run, collector, { sources: (0,metrics_sources/* metricsFromHosts */.XP)(run, sites), sites, windowMs }),
 		// Reads are timed after the probe, and the inspection of the hosts would compete with them.
-		probe: () => collector.probe().finally(() => (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_1__/* .waitAtMost */ ._R)(running, INSPECTION_WAIT_MS)),
-		timeReads: (0,_read_latency_js__WEBPACK_IMPORTED_MODULE_7__/* .readTimerOverSsh */ .Ch)(run.inputs.desired, sites),
+		probe: () => collector.probe().finally(() => (0,abort/* waitAtMost */._R)(running, INSPECTION_WAIT_MS)),
+		timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites),
 		running: () => running,
 	};
 };
@@ -34541,15 +34658,20 @@ const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, 
 /* harmony export */   A: function() { return /* binding */ isClusterStopped; }
 /* harmony export */ });
 /* unused harmony export staysStopped */
-/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39609);
+/* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2831);
+/* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39609);
+
 
 const staysStopped = ({ activeState, downSince, startRefused, unitFileState, }) => activeState === 'failed' ||
 	(activeState === 'inactive' &&
 		(downSince !== undefined || startRefused !== undefined || unitFileState !== 'enabled'));
 const isClusterStopped = async ({ inputs: { desired } }, sites) => {
+	// The search found no running member, so the check could not query one that starts later.
+	if (!sites.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_0__/* .canQuery */ .Nt))
+		return true;
 	// A container engine may start its containers at any moment.
 	const services = sites.filter(({ discovery }) => discovery === undefined || discovery.serviceName !== undefined);
-	const stopped = await Promise.all(services.map((site) => (0,_host_service_js__WEBPACK_IMPORTED_MODULE_0__/* .serviceState */ .Lj)(site).then(staysStopped, () => false)));
+	const stopped = await Promise.all(services.map((site) => (0,_host_service_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceState */ .Lj)(site).then(staysStopped, () => false)));
 	return 2 * stopped.filter(Boolean).length > desired.members.length;
 };
 
@@ -34667,7 +34789,9 @@ const mergeLayout = ({ ci, inputs: { desired, givenPlaces: given } }, inUnits, m
 const searchHosts = async (run, sessions, hasCopies) => {
 	const { desired, givenPlaces } = run.inputs;
 	const hosts = await Promise.all(sessions.map((session) => (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .searchHost */ .r0)(session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(desired, session))));
-	const choice = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseCluster */ .mV)(hosts, givenPlaces);
+	// A health check reports why each member has stopped.
+	const state = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isHealthCheck */ .v9)(desired.operation) ? 'running or stopped' : 'running';
+	const choice = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .chooseCluster */ .mV)(hosts, givenPlaces, state);
 	if (choice.kind === 'none' && hasCopies)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	if (choice.kind !== 'found')
@@ -34679,7 +34803,7 @@ const searchHosts = async (run, sessions, hasCopies) => {
 		members: desired.members.map((one) => (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .withAdvertisedUrls */ .ew)(one, etcdOf(one), model)),
 	};
 	const unnamed = await Promise.all(sessions.map(async (session, index) => (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)(session, desired, await (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .discoverMember */ .An)(run, session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(atUrls, session), etcds[index]))));
-	if (hasCopies && !unnamed.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
+	if (hasCopies && model.running && !unnamed.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireToolkits */ .Lo)(run, unnamed);
 	const members = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamed.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
@@ -35176,8 +35300,8 @@ var first_connection = __webpack_require__(96192);
 var for_queries = __webpack_require__(90254);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
-// EXTERNAL MODULE: ./src/run/health/host-collector.ts
-var host_collector = __webpack_require__(49506);
+// EXTERNAL MODULE: ./src/run/health/host-collector.ts + 1 modules
+var host_collector = __webpack_require__(46902);
 // EXTERNAL MODULE: ./src/run/health/stopped.ts
 var stopped = __webpack_require__(29509);
 ;// CONCATENATED MODULE: ./src/run/health/reconnecting-collector.ts
@@ -41225,4 +41349,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '582d8486d930a2abc5dd20fee2a864920422d849cc8937af42b97a92033ac9fb') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f58e05c72375d6a6d2e845830d1d42fb01953140af420b66262c5fbc42b0ef96') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -57,7 +57,8 @@ fault_stall() {
 }
 
 fault_firewall() {
-  [[ ${*:2} =~ ^(off|(drop|reject)\ [0-9]+(\ self)?)$ ]] || die "usage: lab/lab firewall HOST drop|reject PORT [self], or HOST off"
+  [[ ${*:2} =~ ^(off|(drop|reject)\ [0-9]+(\ self)?|drop-(new|over)\ [0-9]+)$ ]] ||
+    die "usage: lab/lab firewall HOST drop|reject PORT [self], HOST drop-new PORT, HOST drop-over BYTES, or HOST off"
   require_host "$1"
   network_open "$1"
   [ "$2" = off ] || network_close "$@"

@@ -65,11 +65,16 @@ network_slow() {
   fi
 }
 
-# network_close HOST drop|reject PORT [self]: blocks a port on the host, except for this machine (the client).
+# network_close HOST MODE NUMBER [self]: sets up `lab firewall`, which never blocks this machine (the client).
 network_close() {
-  local verdict=drop itself='iif lo accept'
-  # Reject as firewalld does, so that the other side sees "no route to host".
-  [ "$2" = drop ] || verdict='reject with icmpx type admin-prohibited'
+  local rule itself='iif lo accept'
+  case $2 in
+    drop) rule="tcp dport $3 drop" ;;
+    # Reject as firewalld does, so that the other side sees "no route to host".
+    reject) rule="tcp dport $3 reject with icmpx type admin-prohibited" ;;
+    drop-new) rule="tcp dport $3 tcp flags & (syn | ack) == syn drop" ;;
+    drop-over) rule="meta length > $3 drop" ;;
+  esac
   [ -z "${4:-}" ] || itself=""
   packages_need nft nftables
   touch "$(host_dir "$1")/firewall"
@@ -80,7 +85,7 @@ table inet lab {
     $itself
     ip saddr $(gateway_address) accept
     ip6 saddr $(gateway_address6) accept
-    tcp dport $3 $verdict
+    $rule
   }
 }
 TEXT

@@ -4,7 +4,7 @@ import { readTranslation, withTables } from './action-tables.js'
 import { clustersSchema } from './clusters-schema.js'
 import { withContents } from './contents-table.js'
 import { EXAMPLE_WORKFLOWS } from './example-workflows.js'
-import { withFaultTable } from './fault-table.js'
+import { withFaultTable, withVisibilityTable } from './fault-table.js'
 import { gitlabTemplate } from './gitlab-template.js'
 import { node24Action } from './node24.js'
 import {
@@ -33,6 +33,7 @@ export const GENERATED_FILES: Readonly<Record<string, (present: string) => strin
   'docs/develop/health-faults.md': withFaultTable,
   'docs/develop/upgrade-rules.md': withUpgradeRules,
   ...EXAMPLE_WORKFLOWS,
+  'docs/health.md': withVisibilityTable,
   'docs/inputs.md': (page) => withTables(page, yaml),
   'docs/inputs.zh-CN.md': (page) => withTables(page, yaml, chinese),
   'docs/performance.md': (page) => withPerformance(page, found),

@@ -61,6 +61,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
 
   [/^lab\/(kinds\/|lib\/virtual)/, ['kinds']],
   [/^lab\/kinds\/power/, ['power']],
+  [/^campaign\/(client-experience|etcd|protobuf)\.ts/, ['health']],
   [/^(lab|script)\/demo/, ['lab']],
   [/^(script\/mermaid\/|__tests__\/report\/mermaid-parser\.ts)/, MERMAID_SHARDS],
   [

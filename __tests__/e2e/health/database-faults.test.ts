@@ -65,10 +65,7 @@ testFaults(
       return {
         hosts: 'any',
         says: /recover-space/,
-        fix: async () => {
-          await target.etcdctl('del --prefix /fill/')
-          await target.operate('defrag', { 'recover-space': 'true' })
-        },
+        fix: () => target.etcdctl('del --prefix /fill/'),
       }
     },
 
@@ -89,7 +86,6 @@ testFaults(
       return {
         hosts: target.hosts,
         says: /defrag-threshold: 10% 1MiB/,
-        fix: () => target.operate('defrag', { 'defrag-threshold': '10% 1MiB' }),
       }
     },
 
@@ -108,12 +104,8 @@ testFaults(
     },
 
     unstartedLearner: async (target) => {
-      const ID = await addLearner(target)
-      return {
-        hosts: [],
-        says: /never started/,
-        fix: () => askLeader(target, 'cluster/member/remove', { ID }),
-      }
+      await addLearner(target)
+      return { hosts: [], says: /never started/ }
     },
   },
   // With one commit for each write, the files of all members grow in the same small steps.

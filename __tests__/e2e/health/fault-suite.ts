@@ -1,5 +1,10 @@
-/** Turns rows of fault-table.ts into tests: inject the fault, run every check, fix it, and check again. */
+/**
+ * Turns rows of fault-table.ts into tests: inject the fault, run every check, compare the checks with
+ * independent clients, follow the advice, and check again.
+ */
+import { createSecureContext } from 'node:tls'
 import { describe, expect, test } from 'vitest'
+import { type ClusterUnderTest, compareWithClients } from '../../../campaign/client-experience.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { causesIn, diagnosisOf } from '../support/diagnosis.js'
 import { e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
@@ -7,7 +12,8 @@ import { etcdctl } from '../support/roll-faults.js'
 import { passed } from '../support/shape.js'
 import { shareUntilFailure } from '../support/shared-set-up.js'
 import type { Fault } from './fault-table.js'
-import { type Check, type Checked, MODES, prepareChecks, type Reported } from './modes.js'
+import { type Check, type Checked, MODES, prepareChecks, type Mode, type Reported } from './modes.js'
+import { followAdvice, printedCommand } from './printed-command.js'
 
 type Inputs = Readonly<Record<string, string>>
 
@@ -29,7 +35,10 @@ export interface Injected {
   readonly hosts?: readonly number[] | 'any'
   /** What the findings of `health` as root must contain, such as the advice that `fix` follows. */
   readonly says?: RegExp
-  readonly fix: () => Promise<unknown>
+  /** The hosts that the checks are given. Default: all. */
+  readonly listed?: readonly number[]
+  /** The steps of the repair other than the command that the CLI prints. */
+  readonly fix?: () => Promise<unknown>
 }
 
 export type Injections<Id extends string> = Readonly<Record<Id, (target: Target) => Promise<Injected>>>
@@ -39,12 +48,17 @@ export const SETTLE = { timeout: 60_000, interval: 250 }
 type Define = (title: string, body: (target: Target) => Promise<void>) => void
 
 /** Defines tests for etcd 3.5 and 3.6. Those of one release share a cluster. */
-export const onEachRelease = (defineTests: (define: Define) => void, deployInputs: Inputs = {}): void => {
+export const onEachRelease = (
+  defineTests: (define: Define) => void,
+  deployInputs: Inputs = {},
+  afterDeploy?: (cluster: AtWork) => Promise<void>,
+): void => {
   describe.each([VERSION, LATEST[1]])('etcd %s', (version) => {
     let shared: { cluster: AtWork; check: Check } | undefined
     shareUntilFailure(async () => {
       if (missingIn(await e2eLab(), [version]).length > 0) return undefined
       const cluster = await clusterAtWork(3, version, deployInputs)
+      await afterDeploy?.(cluster)
       shared = { cluster, check: await prepareChecks(cluster, version) }
       return cluster.leave
     })
@@ -86,28 +100,64 @@ export const testFaults = <Id extends string>(
   faults: Readonly<Record<Id, Fault>>,
   injections: Injections<NoInfer<Id>>,
   deployInputs: Inputs = {},
+  afterDeploy?: (cluster: AtWork) => Promise<void>,
 ): void =>
-  onEachRelease((define) => {
-    for (const id of Object.keys(faults) as Id[])
-      define(faults[id].title, async (target) =>
-        verifyFault(faults[id], target, await injections[id](target)),
-      )
-  }, deployInputs)
+  onEachRelease(
+    (define) => {
+      for (const id of Object.keys(faults) as Id[])
+        define(faults[id].title, async (target) =>
+          verifyFault(faults[id], target, await injections[id](target)),
+        )
+    },
+    deployInputs,
+    afterDeploy,
+  )
 
 const verifyFault = async (fault: Fault, target: Target, injected: Injected): Promise<void> => {
-  const { hosts = [target.follower], says, fix } = injected
+  const { hosts = [target.follower], says, listed, fix } = injected
   const members = hosts === 'any' ? undefined : hosts.length > 0 ? hosts.map(target.name) : ['']
+  const command = printedCommand(target)
   try {
-    const checks = await Promise.all(MODES.map((mode) => target.check(mode)))
+    const checks = await Promise.all(
+      MODES.map((mode) => target.check(mode, listed && inputsListing(target, listed, mode))),
+    )
     const wrong = checks.flatMap((checked) => mismatches(fault, members, checked))
     expect.soft(wrong, wrong.join('\n')).toEqual([])
     const { findings } = checks[MODES.indexOf('root')]!
     if (says) expect.soft(findings.map(({ message }) => message).join('\n')).toMatch(says)
+    // The clients may restart a member, which the CLI's check must not see.
+    await command
+    const { lost, violations } = await compareWithClients(
+      asClientsSeeIt(target),
+      checks.filter(({ mode }) => mode !== 'status' && mode !== 'diagnose'),
+      fault.clientsLose,
+    )
+    expect.soft(violations, violations.join('\n')).toEqual([])
+    expect.soft(lost, 'what the clients lose').toEqual(expect.arrayContaining([...(fault.clientsLose ?? [])]))
   } finally {
-    await fix()
+    await followAdvice(target, await command, fix)
   }
   const remaining = async () => (await target.check('root', { 'health-timeout': '30s' })).findings
   await expect.poll(remaining, { ...SETTLE, message: 'findings after the fix' }).toEqual([])
+}
+
+const clientUrlOf = ({ addresses }: Target, host: number): string => `https://${addresses[host - 1]}:2379`
+
+const inputsListing = (target: Target, hosts: readonly number[], mode: Mode): Inputs =>
+  mode === 'endpoints'
+    ? { endpoints: hosts.map((host) => clientUrlOf(target, host)).join('\n') }
+    : { hosts: hosts.map((host) => target.addresses[host - 1]).join('\n') }
+
+const asClientsSeeIt = (target: Target): ClusterUnderTest => {
+  const secureContext = createSecureContext(target.client)
+  const endpointOf = (host: number) => ({ url: clientUrlOf(target, host), secureContext })
+  return {
+    members: target.hosts.map(endpointOf),
+    restartable: {
+      member: endpointOf(target.follower),
+      restart: () => target.onFollower('systemctl stop etcd; systemctl start --no-block etcd'),
+    },
+  }
 }
 
 /** Lists how a check differs from its row. Without `members`, a finding may name any member. */

@@ -1,7 +1,8 @@
 /**
  * The faults that this shard injects, and what each check must report. script/generate writes the table into
- * docs/develop/health-faults.md, so this file imports nothing from the lab.
+ * docs/develop/health-faults.md and docs/health.md, so this file imports nothing from the lab.
  */
+import type { Capability } from '../../../campaign/client-experience.js'
 
 /** The kinds of the findings that a check must report, and of the rules that it must list as not checked. */
 export interface Expected {
@@ -18,6 +19,8 @@ export interface Fault {
   readonly endpoints: Expected
   /** Kinds that are true side effects of the fault on any member, and that may or may not be reported. */
   readonly sideEffects?: readonly string[]
+  /** What the independent clients must find lost. This shows that both the injection and the clients work. */
+  readonly clientsLose?: readonly Capability[]
 }
 
 type Modes = Pick<Fault, 'root' | 'withoutRoot' | 'endpoints'>
@@ -42,7 +45,14 @@ const downBecause = (kind: string): Modes => ({
 const FAILING_REQUESTS = ['failed-proposals', 'failed-requests', 'slow-requests']
 
 export const SERVICE_FAULTS = {
-  stopped: { title: 'A member is stopped', ...downBecause('stopped') },
+  stopped: { title: 'A member is stopped', ...downBecause('stopped'), clientsLose: ['connect'] },
+  stoppedAndUnlisted: {
+    title: 'A stopped member is left out of the inputs',
+    root: { errors: ['members'] },
+    withoutRoot: { unchecked: ['members'] },
+    endpoints: { warnings: ['peer-link'] },
+    clientsLose: ['connect'],
+  },
   lostQuorum: {
     title: 'Two of three members are stopped',
     ...downBecause('stopped'),
@@ -111,6 +121,7 @@ export const DATABASE_FAULTS = {
     title: 'A member holds different data',
     ...everywhere({ errors: ['data'] }),
     withoutRoot: { unchecked: ['data'] },
+    clientsLose: ['read'],
   },
   nearQuota: {
     title: 'The database is near its quota',
@@ -141,6 +152,24 @@ export const NETWORK_FAULTS = {
     title: 'A firewall blocks a client port',
     ...onlyRoot('warnings', 'client-port'),
     endpoints: { errors: ['down'] },
+  },
+  allClientPortsClosed: {
+    title: 'A firewall blocks every client port',
+    ...everywhere({ unchecked: ['client-port'] }),
+    endpoints: { errors: ['down'] },
+    clientsLose: ['connect'],
+  },
+  newPeerConnectionsDropped: {
+    title: 'A firewall drops only new connections to the peer ports',
+    ...onlyRoot('warnings', 'peer-link'),
+    clientsLose: ['rejoin'],
+  },
+  largePacketsDropped: {
+    title: 'A wrong MTU blocks writes, but not reads',
+    ...everywhere({ errors: ['latency'] }),
+    withoutRoot: { unchecked: ['writes'] },
+    sideEffects: FAILING_REQUESTS,
+    clientsLose: ['write'],
   },
   peerPortClosed: {
     title: 'A firewall blocks a peer port',
@@ -229,6 +258,33 @@ export const MISTAKES = {
     withoutRoot: { errors: ['leader'] },
     sideEffects: ['members', 'peer-link'],
   },
+  clustersWithEqualIds: {
+    title: 'Each host runs a cluster of its own, all with the same IDs',
+    ...everywhere({ errors: ['cluster', 'data'] }),
+    withoutRoot: { errors: ['leader', 'members'] },
+    sideEffects: ['members'],
+    clientsLose: ['read'],
+  },
+} satisfies Record<string, Fault>
+
+export const ADOPTED_FAULTS = {
+  allFailToStart: {
+    title: 'No member of an adopted cluster can start',
+    ...downBecause('stopped'),
+    sideEffects: ['restarts', 'boot'],
+    clientsLose: ['connect'],
+  },
+  unresolvedPeers: {
+    title: 'The names in the peer URLs no longer resolve',
+    ...onlyRoot('warnings', 'peer-link'),
+    clientsLose: ['rejoin'],
+  },
+  peerCertificatesExpired: {
+    title: 'Only the peer certificates have expired',
+    ...everywhere({ unchecked: ['peer-link'] }),
+    root: { warnings: ['certificates'] },
+    clientsLose: ['rejoin'],
+  },
 } satisfies Record<string, Fault>
 
 export const ALL_FAULTS: readonly Fault[] = [
@@ -237,4 +293,40 @@ export const ALL_FAULTS: readonly Fault[] = [
   DATABASE_FAULTS,
   NETWORK_FAULTS,
   MISTAKES,
+  ADOPTED_FAULTS,
 ].flatMap((group) => Object.values<Fault>(group))
+
+/** The rows of the table in docs/health.md. Each fault that some check does not see must be in one. */
+export const PROBLEMS: Readonly<Record<string, readonly Fault[]>> = {
+  'Different data, in databases [up to 128 MiB](health-rules.md#rules-that-are-not-checked)': [
+    DATABASE_FAULTS.diverged,
+  ],
+  'Writes fail, but reads succeed': [NETWORK_FAULTS.largePacketsDropped],
+  'A member that was added and never started': [DATABASE_FAULTS.unstartedLearner],
+  'A stopped member that the inputs omit': [SERVICE_FAULTS.stoppedAndUnlisted],
+  'A wrong or expired certificate at the client port': [
+    NETWORK_FAULTS.certificatesExpired,
+    MISTAKES.wrongCertificate,
+    MISTAKES.unreadableKey,
+  ],
+  'A certificate at the client port that expires soon': [NETWORK_FAULTS.certificateDue],
+  'Expired peer certificates': [ADOPTED_FAULTS.peerCertificatesExpired],
+  'Peers that stay connected, but could not connect again': [
+    NETWORK_FAULTS.newPeerConnectionsDropped,
+    ADOPTED_FAULTS.unresolvedPeers,
+  ],
+  'One blocked client port': [NETWORK_FAULTS.clientPortClosed],
+  'All client ports blocked': [NETWORK_FAULTS.allClientPortsClosed],
+  'A wrong advertised client URL': [MISTAKES.wrongScheme, MISTAKES.loopbackUrl],
+  'Deleted data files': [DISK_FAULTS.databaseDeleted, DISK_FAULTS.walDeleted],
+  'Almost full disks': [DISK_FAULTS.noSpace, DISK_FAULTS.noInodes],
+  'Recent crashes': [SERVICE_FAULTS.crashes],
+  'A unit that would not start at boot, or risky settings': [
+    SERVICE_FAULTS.disabled,
+    MISTAKES.wrongOwner,
+    MISTAKES.shadowedFlag,
+    MISTAKES.forcedStart,
+    MISTAKES.stillDrained,
+  ],
+  'Wrong clocks, or slow links between members': [SERVICE_FAULTS.clockSkew, NETWORK_FAULTS.slowLink],
+}

@@ -40,7 +40,7 @@ testFaults(MISTAKES, {
     return { says: /only TLS.*deploy/, fix: () => operate('deploy') }
   },
 
-  removed: async ({ onFollower, etcdctl, name, follower, operate }) => {
+  removed: async ({ onFollower, etcdctl, name, follower }) => {
     const state = () => onFollower('systemctl show -p NRestarts,SubState etcd')
     await onFollower(`${addDropIn('RestartSec=100ms')}; systemctl kill -s KILL etcd`)
     await expect.poll(state, SETTLE).toMatch(/NRestarts=1\sSubState=running/)
@@ -52,11 +52,11 @@ testFaults(MISTAKES, {
     return {
       // The earlier crash is not why it is down.
       says: /^(?!.*SIGKILL).*the plan operation/s,
-      fix: () => onFollower(REMOVE_DROP_IN).then(() => operate('deploy')),
+      fix: () => onFollower(REMOVE_DROP_IN),
     }
   },
 
-  runningLearner: async ({ onFollower, etcdctl, name, follower, addresses, operate }) => {
+  runningLearner: async ({ onFollower, etcdctl, name, follower, addresses }) => {
     await onFollower('systemctl stop etcd; rm -r /var/lib/etcd/member')
     const row = (await etcdctl('member list')).split('\n').find((line) => line.includes(name(follower)))!
     await expect.poll(() => etcdctl(`member remove ${row.split(',')[0]}`), SETTLE).toContain('removed')
@@ -67,7 +67,6 @@ testFaults(MISTAKES, {
     return {
       hosts: 'any',
       says: /^(?!.*journalctl).*learner.*the plan operation/s,
-      fix: () => operate('deploy'),
     }
   },
 
@@ -130,15 +129,36 @@ testFaults(MISTAKES, {
     }
   },
 
-  strayCluster: async ({ onFollower, name, follower, addresses, operate }) => {
+  strayCluster: async ({ onFollower, name, follower, addresses }) => {
     await onFollower(`systemctl stop etcd; rm -r /var/lib/etcd/member
       sed -i -e s/state=existing/state=new/ -e /^AssertPath/d ${UNIT}
       ${restartWith('initial-cluster', `${name(follower)}=https://${addresses[follower - 1]}:2380`)}`)
     return {
       hosts: 'any',
       says: new RegExp(`^(?!.*firewall).*if ${name(follower)} should be.*move its data directory aside`, 's'),
+      fix: () => onFollower('systemctl stop etcd; mv /var/lib/etcd /var/lib/etcd.stray'),
+    }
+  },
+
+  clustersWithEqualIds: async ({ lab, hosts, name, onAll, etcdctl }) => {
+    await onAll(`systemctl stop etcd; cp ${UNIT} /run/saved.service; mv /var/lib/etcd/member /var/lib/saved`)
+    // etcd derives both IDs from the peer URL, which is the same on every host by default.
+    const peerUrl = 'https://localhost:2380'
+    for (const host of hosts) {
+      await lab.on(
+        host,
+        `set -e; sed -i -E -e s/state=existing/state=new/ -e /^AssertPath/d \
+          -e 's#(--initial-advertise-peer-urls=)[^ "]+#\\1${peerUrl}#' ${UNIT}
+        ${restartWith('initial-cluster', `${name(host)}=${peerUrl}`)}`,
+      )
+      await etcdctl(`put owner host-${host}`, host)
+    }
+    return {
+      hosts: 'any',
+      says: /snapshot of each.*separate clusters with the same IDs/s,
       fix: () =>
-        onFollower('systemctl stop etcd; mv /var/lib/etcd /var/lib/etcd.stray').then(() => operate('deploy')),
+        onAll(`systemctl stop etcd; rm -r /var/lib/etcd/member; mv /var/lib/saved /var/lib/etcd/member
+          cp /run/saved.service ${UNIT}; systemctl daemon-reload; systemctl start etcd`),
     }
   },
 })

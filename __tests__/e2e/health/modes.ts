@@ -1,9 +1,12 @@
 /** Runs every kind of health check on one cluster. */
+import { delimiter } from 'node:path'
+import { fetchBinaries } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
 import type { AtWork } from '../support/cluster-at-work.js'
 import { endpointInputs } from '../support/endpoints.js'
 import { addHealthLogin } from '../support/example-settings.js'
 import { reportOf } from '../support/findings.js'
+import { OLD, VERSION } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
 
 export const MODES = ['root', 'status', 'withoutRoot', 'endpoints', 'diagnose'] as const
@@ -39,9 +42,12 @@ export const prepareChecks = async (cluster: AtWork, version: string): Promise<C
     endpoints: { ...(await endpointInputs(cluster, version)), ...health },
     diagnose: { ...ssh, operation: 'diagnose' },
   }
+  // One table must hold for every etcdctl on the runner, so one release is checked with the oldest.
+  const path = [fetchBinaries(version === VERSION ? OLD : version), process.env['PATH']].join(delimiter)
+  const options = { ...cluster.options, env: { ...cluster.options.env, PATH: path }, post: false }
   const names = new Map(hosts.map((host) => [`https://${addresses[host - 1]}:2379`, cluster.name(host)]))
   return async (mode, more) => {
-    const result = await run({ ...inputs[mode], ...more }, { ...cluster.options, post: false })
+    const result = await run({ ...inputs[mode], ...more }, options)
     if (process.env['E2E_SAY']) console.log(`${mode}:\n${shownLog(result)}`)
     const findings = JSON.parse(result.outputs['findings']!) as readonly Reported[]
     return {

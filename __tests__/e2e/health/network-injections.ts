@@ -2,18 +2,22 @@ import { createSocket, type RemoteInfo } from 'node:dgram'
 import { once } from 'node:events'
 import { writeFile } from 'node:fs/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { expect } from 'vitest'
 import { pairExpiringIn } from '../support/openssl.js'
 import { waitForPeerConnections } from '../support/peer-connections.js'
 import { type Injected, type Injections, SETTLE, type Target } from './fault-suite.js'
 import type { NETWORK_FAULTS } from './fault-table.js'
 
 /** Unlike the lab's firewall, a routing rule also shuts the runner out. The host still reaches itself. */
-const dropPackets = async ({ onFollower }: Target, ...selectors: readonly string[]): Promise<Injected> => {
+const dropPackets = async (onHosts: (line: string) => Promise<unknown>, ...selectors: readonly string[]) => {
   const rules = (verb: string) =>
-    onFollower(selectors.map((selector) => `ip rule ${verb} ${selector} blackhole`).join('; '))
+    onHosts(selectors.map((selector) => `ip rule ${verb} ${selector} blackhole`).join('; '))
   await rules('add')
   return { fix: () => rules('del') }
 }
+
+const setFirewalls = ({ lab, hosts }: Target, ...rule: readonly string[]) =>
+  Promise.all(hosts.map((host) => lab.command('firewall', String(host), ...rule)))
 
 /** etcd reads the files at each handshake, and its open peer connections stay up. */
 const installCertificates = async (
@@ -55,7 +59,25 @@ const congestLink = async ({ lab, follower, onFollower }: Target): Promise<Injec
 const PARTITION_MS = 6000
 
 export const NETWORK_INJECTIONS: Injections<keyof typeof NETWORK_FAULTS> = {
-  clientPortClosed: (target) => dropPackets(target, 'sport 2379'),
+  clientPortClosed: ({ onFollower }) => dropPackets(onFollower, 'sport 2379'),
+
+  allClientPortsClosed: async ({ onAll, hosts }) => ({ ...(await dropPackets(onAll, 'sport 2379')), hosts }),
+
+  newPeerConnectionsDropped: async (target) => {
+    await setFirewalls(target, 'drop-new', '2380')
+    return { hosts: target.hosts, says: /may not rejoin.*firewalls/, fix: () => setFirewalls(target, 'off') }
+  },
+
+  largePacketsDropped: async (target) => {
+    await setFirewalls(target, 'drop-over', '1400')
+    // Heartbeats still pass, but every later entry waits behind this one.
+    await expect(target.etcdctl(`--command-timeout 3s put large ${'x'.repeat(5000)}`)).rejects.toThrow()
+    return {
+      hosts: target.hosts,
+      says: /serves reads, but a write through it timed out/,
+      fix: () => setFirewalls(target, 'off').then(() => waitForPeerConnections(target.lab, target.hosts)),
+    }
+  },
 
   peerPortClosed: async ({ lab, leader, follower, otherFollower, name, onFollower }) => {
     await onFollower('systemctl stop etcd')
@@ -70,7 +92,7 @@ export const NETWORK_INJECTIONS: Injections<keyof typeof NETWORK_FAULTS> = {
   },
 
   partitioned: async (target) => {
-    const injected = await dropPackets(target, 'sport 2380', 'dport 2380')
+    const injected = await dropPackets(target.onFollower, 'sport 2380', 'dport 2380')
     await sleep(PARTITION_MS)
     return {
       says: /peer port/,

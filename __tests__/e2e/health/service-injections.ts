@@ -12,6 +12,11 @@ export const SERVICE_INJECTIONS: Injections<keyof typeof SERVICE_FAULTS> = {
     return { says: /systemctl start etcd/, fix: () => onFollower('systemctl start etcd') }
   },
 
+  stoppedAndUnlisted: async ({ onFollower, leader, otherFollower }) => {
+    await onFollower('systemctl stop etcd')
+    return { hosts: 'any', listed: [leader, otherFollower], fix: () => onFollower('systemctl start etcd') }
+  },
+
   lostQuorum: async ({ lab, follower, otherFollower, leaderNow, onAll }) => {
     const hosts = [follower, otherFollower]
     for (const host of hosts) await lab.on(host, 'systemctl stop etcd')
@@ -24,9 +29,9 @@ export const SERVICE_INJECTIONS: Injections<keyof typeof SERVICE_FAULTS> = {
     return { fix: () => lab.command('boot', String(follower)) }
   },
 
-  frozen: async ({ onFollower, operate }) => {
+  frozen: async ({ onFollower }) => {
     await onFollower('systemctl kill -s STOP etcd')
-    return { says: /the restart operation/, fix: () => operate('restart') }
+    return { says: /the restart operation/ }
   },
 
   crashes: async (target) => {
@@ -38,7 +43,7 @@ export const SERVICE_INJECTIONS: Injections<keyof typeof SERVICE_FAULTS> = {
       await expect.poll(() => unitProperty(target, 'ActiveState'), SETTLE).toBe('active')
     }
     await onFollower(REMOVE_DROP_IN)
-    return { says: /KILL/, fix: () => onFollower('systemctl restart etcd') }
+    return { says: /KILL/ }
   },
 
   cannotStart: async ({ lab, follower, onFollower }) => {

@@ -7,6 +7,7 @@ import { type Injected, type Injections, onEachRelease, type Target } from './fa
 import { DISK_FAULTS, type Fault, NETWORK_FAULTS, SERVICE_FAULTS } from './fault-table.js'
 import type { Checked } from './modes.js'
 import { NETWORK_INJECTIONS } from './network-injections.js'
+import { followAdvice, printedCommand } from './printed-command.js'
 import { SERVICE_INJECTIONS } from './service-injections.js'
 
 const CHECKS = 10
@@ -73,7 +74,9 @@ describe('ten runs of health and status report the same kinds and members', { ta
     for (const scenario of SCENARIOS)
       test(scenario.title, async (target) => {
         const { fix } = await scenario.inject(target)
-        const checks = await checkRepeatedly(target, scenario).finally(fix)
+        // A fault without manual steps is repaired by the command that the CLI prints.
+        const repair = fix ?? (async () => followAdvice(target, await printedCommand(target)))
+        const checks = await checkRepeatedly(target, scenario).finally(repair)
         const keys = checks.map(alertKey)
         const logs = [...new Set(keys)].map((key) => shownLog(checks[keys.indexOf(key)]!.result))
         expect(keys, [...keys, ...logs].join('\n')).toEqual(keys.map(() => keys[0]))

@@ -15,6 +15,7 @@ export interface ShellResult {
 export const inShell = async (
   inputs: Readonly<Record<string, string>>,
   lines: string,
+  timeoutMs = 120_000,
 ): Promise<ShellResult> => {
   const home = await mkdtemp(join(tmpdir(), 'etcd-deploy-shell-'))
   const env = {
@@ -25,7 +26,7 @@ export const inShell = async (
   const install = `printf '#!/bin/sh\\nexec %s "$@"\\n' "$0" >etcd-deploy; chmod +x etcd-deploy`
   return new Promise<ShellResult>((resolve) => {
     const words = ['-ec', `${install}\n${lines}`, `${process.execPath} ${BUNDLE}`]
-    const child = execFile('bash', words, { cwd: home, env, timeout: 120_000 }, (_, stdout, stderr) =>
+    const child = execFile('bash', words, { cwd: home, env, timeout: timeoutMs }, (_, stdout, stderr) =>
       resolve({ code: child.exitCode, stdout, stderr }),
     )
     child.stdin?.end()

@@ -91,7 +91,17 @@ describe('health over SSH without root', () => {
     expect(result.outputs).toMatchObject({ version: VERSION, leader: leader?.memberId, 'cluster-id': '' })
     expect(await at.lab.on(1, `${etcdctl(at.lab, 1)} member list`)).toContain(`${leader?.memberId}, started`)
     expect(uncheckedIn(result)).toEqual(
-      [...ON_HOST, 'client-port', 'certificates', 'cluster', 'members', 'data', 'raft', 'peer-link', 'writes'].sort(),
+      [
+        ...ON_HOST,
+        'client-port',
+        'certificates',
+        'cluster',
+        'members',
+        'data',
+        'raft',
+        'peer-link',
+        'writes',
+      ].sort(),
     )
     expectGapsShown(result)
   })

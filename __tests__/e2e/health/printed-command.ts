@@ -1,0 +1,44 @@
+/** Follows the command that the CLI prints after a failed health check. */
+import { expect } from 'vitest'
+import type { AtWork } from '../support/cluster-at-work.js'
+import { inShell } from '../support/in-shell.js'
+
+const CHECK = 'etcd-deploy health --fail-on warning --health-timeout 3s'
+const COMMAND_LINE = /^ +(etcd-deploy \S.*)$/m
+
+/** These commands gather evidence or save data, so they must work while the fault lasts. */
+const BEFORE_REPAIR = ['diagnose', 'snapshots', 'backup']
+
+/** Bounds only a run that hangs. */
+const RUN_MS = 600_000
+
+/** Returns the first command that a check with root prints as a next step, if there is one. */
+export const printedCommand = async (cluster: AtWork): Promise<string | undefined> => {
+  const { stdout, stderr } = await inShell(await cluster.inputs(''), CHECK, RUN_MS)
+  return COMMAND_LINE.exec(stdout + stderr)?.[1]
+}
+
+const runCommand = async (cluster: AtWork, command: string): Promise<void> => {
+  if (process.env['E2E_SAY']) console.log(`$ ${command}`)
+  const { code, stdout, stderr } = await inShell(await cluster.inputs(''), command, RUN_MS)
+  expect(code, `${command}\n${stdout}${stderr}`).toBe(0)
+}
+
+/** Does the manual steps of the advice, and runs its command as printed. A plan is then applied. */
+export const followAdvice = async (
+  cluster: AtWork,
+  command: string | undefined,
+  manualSteps?: () => Promise<unknown>,
+): Promise<void> => {
+  const operation = command?.split(' ')[1] ?? ''
+  const comesFirst = BEFORE_REPAIR.includes(operation)
+  try {
+    if (command && comesFirst) await runCommand(cluster, command)
+  } finally {
+    await manualSteps?.()
+  }
+  // The caller repeats the check itself, and gives the cluster time to recover.
+  if (command === undefined || comesFirst || operation === 'health') return
+  await runCommand(cluster, command)
+  if (operation === 'plan') await runCommand(cluster, command.replace('plan', 'deploy'))
+}
