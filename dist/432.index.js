@@ -655,4 +655,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f58e05c72375d6a6d2e845830d1d42fb01953140af420b66262c5fbc42b0ef96') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '21146cb9da91f8c3559874b163a7acd9139551fb2eeeca0eca7e68756c99dc07') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -412,8 +412,8 @@ __webpack_require__.d(__webpack_exports__, {
   performDescribed: function() { return /* binding */ performDescribed; }
 });
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 9 modules
-var operations = __webpack_require__(89394);
+// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
+var operations = __webpack_require__(54236);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
@@ -428,6 +428,8 @@ var stage = __webpack_require__(74445);
 var retention = __webpack_require__(51789);
 // EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
 var overview = __webpack_require__(8729);
+// EXTERNAL MODULE: ./src/run/ending/state-of-run.ts
+var state_of_run = __webpack_require__(32120);
 // EXTERNAL MODULE: ./src/run/lazy.ts
 var lazy = __webpack_require__(33543);
 // EXTERNAL MODULE: ./src/time/abort.ts
@@ -435,6 +437,7 @@ var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/approval.ts
+
 
 
 
@@ -478,7 +481,22 @@ const performAfterApproval = async (inputs, approval) => {
 	const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest };
 	const doing = start({ ...inputs, desired: approved }, log.second);
 	await (0,operations/* performOperation */.R)(doing, asked).catch((error) => {
-		throw asked.expectPlan === '' ? inWordsOfApproval(error) : error;
+		if (asked.expectPlan !== '' || !isNotApproved(error))
+			throw error;
+		if (plan.openEnd === undefined || !doing.progress.changed)
+			throw inWordsOfApproval(error);
+		return performRest(inputs, approval, doing.progress);
+	});
+};
+const performRest = async (inputs, approval, earlier) => {
+	const { changed, before, applied, begunStages, undone, snapshot } = earlier;
+	const start = (next, ci) => {
+		const run = approval.start(next, ci);
+		Object.assign(run.progress, { changed, before, applied, begunStages, undone, snapshot });
+		return run;
+	};
+	await performAfterApproval(inputs, { ...approval, start }).catch((error) => {
+		throw (0,state_of_run/* withChangesOfRun */.G)(error, earlier);
 	});
 };
 const confirmOf = ({ destroy, restore }) => (destroy ?? restore)?.confirm ?? '';
@@ -528,14 +546,13 @@ const requireApproval = async (asked, shown, { prompt, clusterName }) => {
 	if (answer.toLowerCase() !== toType.toLowerCase())
 		throw refusal(`the answer was not ${toType}`);
 };
-const inWordsOfApproval = (error) => error instanceof failure/* Failure */.HR && error.facts.kinds?.includes(blocked/* PLAN_NOT_APPROVED */.mB)
-	? error.withFacts({
-		what: 'the required change is not in the plan that was shown',
-		why: error.facts.why && 'the hosts or the cluster have changed since',
-		next: 'run the command again, to see the new plan',
-		nextRun: {},
-	})
-	: error;
+const isNotApproved = (error) => error instanceof failure/* Failure */.HR && error.facts.kinds?.includes(blocked/* PLAN_NOT_APPROVED */.mB) === true;
+const inWordsOfApproval = (error) => error.withFacts({
+	what: 'the required change is not in the plan that was shown',
+	why: error.facts.why && 'the hosts or the cluster have changed since',
+	next: 'run the command again, to see the new plan',
+	nextRun: {},
+});
 const logWithoutRepeats = (ci) => {
 	const printed = [];
 	const wrap = (isNew) => {
@@ -1772,4 +1789,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f58e05c72375d6a6d2e845830d1d42fb01953140af420b66262c5fbc42b0ef96') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '21146cb9da91f8c3559874b163a7acd9139551fb2eeeca0eca7e68756c99dc07') throw new Error('etcd-deploy was updated during this run; run it again');

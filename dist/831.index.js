@@ -2205,8 +2205,8 @@ const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 	return Object.freeze({ ...inputs, desired: Object.freeze({ ...desired, expectPlan: result.digest }) });
 };
 
-// EXTERNAL MODULE: ./src/run/operations.ts + 9 modules
-var run_operations = __webpack_require__(89394);
+// EXTERNAL MODULE: ./src/run/operations.ts + 8 modules
+var run_operations = __webpack_require__(54236);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/runner/archive.ts + 2 modules
@@ -33112,6 +33112,50 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 
 /***/ }),
 
+/***/ 32120:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   G: function() { return /* binding */ withChangesOfRun; }
+/* harmony export */ });
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
+/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
+/* harmony import */ var _report_steps_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70021);
+/*
+ * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
+ * no host was changed is verified here, against the record that also sets the output `changed`.
+ */
+
+
+
+
+const withChangesOfRun = (error, { begunStages = [], undone = [] }) => {
+	const noChange = (0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStateBeforeStep */ .OE)();
+	const state = error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.facts.state : undefined;
+	if (!(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR) || begunStages.length === 0 || !state?.includes(noChange))
+		return error;
+	const changes = describeChanges(begunStages, undone).join('; ');
+	return error.withFacts({ state: state.replace(noChange, () => `${changes}; nothing else was changed`) });
+};
+const describeChanges = (stages, undone) => {
+	const left = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
+	const settled = (verb, members) => members.length === 0
+		? []
+		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
+	const { changes } = (0,_report_steps_js__WEBPACK_IMPORTED_MODULE_2__/* .foldHousekeeping */ .Fk)((0,_report_steps_js__WEBPACK_IMPORTED_MODULE_2__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
+	return [
+		...settled('confirmed', [...new Set(left)].filter((member) => !undone.includes(member))),
+		...settled('rolled back', undone),
+		...(changes.length === 0
+			? []
+			: [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),
+	];
+};
+
+
+/***/ }),
+
 /***/ 67443:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -35057,7 +35101,7 @@ const readUnits = (sessions, desired, unitDir = _cluster_places_js__WEBPACK_IMPO
 
 /***/ }),
 
-/***/ 89394:
+/***/ 54236:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -35066,46 +35110,8 @@ __webpack_require__.d(__webpack_exports__, {
   R: function() { return /* binding */ performOperation; }
 });
 
-// EXTERNAL MODULE: ./src/failure.ts
-var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/plan/blocked.ts
-var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/stage.ts
-var stage = __webpack_require__(74445);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var steps = __webpack_require__(70021);
-;// CONCATENATED MODULE: ./src/run/ending/state-of-run.ts
-/*
- * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
- * no host was changed is verified here, against the record that also sets the output `changed`.
- */
-
-
-
-
-const withChangesOfRun = (error, { begunStages = [], undone = [] }) => {
-	const noChange = (0,blocked/* describeStateBeforeStep */.OE)();
-	const state = error instanceof failure/* Failure */.HR ? error.facts.state : undefined;
-	if (!(error instanceof failure/* Failure */.HR) || begunStages.length === 0 || !state?.includes(noChange))
-		return error;
-	const changes = describeChanges(begunStages, undone).join('; ');
-	return error.withFacts({ state: state.replace(noChange, () => `${changes}; nothing else was changed`) });
-};
-const describeChanges = (stages, undone) => {
-	const left = (0,stage/* membersIn */.Jp)(stages, 'revert-leftovers');
-	const settled = (verb, members) => members.length === 0
-		? []
-		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
-	const { changes } = (0,steps/* foldHousekeeping */.Fk)((0,steps/* stageLines */.io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
-	return [
-		...settled('confirmed', [...new Set(left)].filter((member) => !undone.includes(member))),
-		...settled('rolled back', undone),
-		...(changes.length === 0
-			? []
-			: [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),
-	];
-};
-
+// EXTERNAL MODULE: ./src/run/ending/state-of-run.ts
+var state_of_run = __webpack_require__(32120);
 // EXTERNAL MODULE: ./src/health/certificate-expiry.ts
 var certificate_expiry = __webpack_require__(97621);
 // EXTERNAL MODULE: ./src/run/backup/snapshots.ts
@@ -35118,6 +35124,8 @@ var users = __webpack_require__(46501);
 var api_etcdctl = __webpack_require__(50322);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings = __webpack_require__(42445);
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/host/as-member.ts
 var as_member = __webpack_require__(2831);
 // EXTERNAL MODULE: ./src/host/network.ts
@@ -35697,7 +35705,7 @@ const performOperation = (run, { operation, mode }) => {
 	if (work === undefined)
 		throw new Error(`${operation} has no mode ${mode}`);
 	return work(run).catch((error) => {
-		throw withChangesOfRun(error, run.progress);
+		throw (0,state_of_run/* withChangesOfRun */.G)(error, run.progress);
 	});
 };
 
@@ -41349,4 +41357,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'f58e05c72375d6a6d2e845830d1d42fb01953140af420b66262c5fbc42b0ef96') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '21146cb9da91f8c3559874b163a7acd9139551fb2eeeca0eca7e68756c99dc07') throw new Error('etcd-deploy was updated during this run; run it again');

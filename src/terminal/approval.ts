@@ -10,6 +10,7 @@ import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { planRetention } from '../plan/stages/retention.js'
 import { irreversibleChanges } from '../report/overview.js'
+import { withChangesOfRun } from '../run/ending/state-of-run.js'
 import { loadDeploy } from '../run/lazy.js'
 import { performOperation } from '../run/operations.js'
 import type { Progress, Run } from '../run/run.js'
@@ -41,7 +42,8 @@ export const mayNeedApproval = (desired: Desired, given: readonly InputName[]): 
 
 /**
  * Plans without a lock, asks if the plan changes something, and then carries out that plan and no other.
- * Throws Failure if it is not approved, or the hosts have changed meanwhile.
+ * Asks again if the rest can be planned only afterwards. Throws Failure if a plan is not approved, or the
+ * hosts have changed meanwhile.
  */
 export const performAfterApproval = async (inputs: Inputs, approval: Approval): Promise<void> => {
   const { given, start } = approval
@@ -65,7 +67,22 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest }
   const doing = start({ ...inputs, desired: approved }, log.second)
   await performOperation(doing, asked).catch((error: unknown) => {
-    throw asked.expectPlan === '' ? inWordsOfApproval(error) : error
+    if (asked.expectPlan !== '' || !isNotApproved(error)) throw error
+    if (plan.openEnd === undefined || !doing.progress.changed) throw inWordsOfApproval(error)
+    return performRest(inputs, approval, doing.progress)
+  })
+}
+
+/** Continues as a new run, whose report and errors include what the earlier run has done. */
+const performRest = async (inputs: Inputs, approval: Approval, earlier: Progress): Promise<void> => {
+  const { changed, before, applied, begunStages, undone, snapshot } = earlier
+  const start: Approval['start'] = (next, ci) => {
+    const run = approval.start(next, ci)
+    Object.assign(run.progress, { changed, before, applied, begunStages, undone, snapshot })
+    return run
+  }
+  await performAfterApproval(inputs, { ...approval, start }).catch((error: unknown) => {
+    throw withChangesOfRun(error, earlier)
   })
 }
 
@@ -134,16 +151,17 @@ export const requireApproval = async (
   if (answer.toLowerCase() !== toType.toLowerCase()) throw refusal(`the answer was not ${toType}`)
 }
 
+const isNotApproved = (error: unknown): error is Failure =>
+  error instanceof Failure && error.facts.kinds?.includes(PLAN_NOT_APPROVED) === true
+
 /** Rewords a failure that speaks of `expect-plan` for a person who has answered a question instead. */
-const inWordsOfApproval = (error: unknown): unknown =>
-  error instanceof Failure && error.facts.kinds?.includes(PLAN_NOT_APPROVED)
-    ? error.withFacts({
-        what: 'the required change is not in the plan that was shown',
-        why: error.facts.why && 'the hosts or the cluster have changed since',
-        next: 'run the command again, to see the new plan',
-        nextRun: {},
-      })
-    : error
+const inWordsOfApproval = (error: Failure): Failure =>
+  error.withFacts({
+    what: 'the required change is not in the plan that was shown',
+    why: error.facts.why && 'the hosts or the cluster have changed since',
+    next: 'run the command again, to see the new plan',
+    nextRun: {},
+  })
 
 /**
  * Returns a log for the run that plans, and one for the run that follows it. The second leaves out, once

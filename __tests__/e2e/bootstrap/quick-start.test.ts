@@ -179,7 +179,8 @@ test('docs/lost-quorum.md: the example rebuilds the cluster from the member that
     const host = lab.hosts.findIndex((each) => each.address === address) + 1
     await lab.on(host, 'systemctl stop etcd && rm -r /var/lib/etcd/member')
   }
-  await paste(command)
+  expect((await paste(command)).match(/Do this\?/g)).toHaveLength(2)
+  expect(JSON.parse((await statusOutputs())['endpoints']!)).toHaveLength(3)
   expect(await etcdctl('get /greeting')).toContain('before-the-outage')
 })
 

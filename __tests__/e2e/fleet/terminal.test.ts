@@ -120,6 +120,17 @@ test('deploy holds no lock while it prompts, and refuses a plan that changed mea
   expect(await lab.on(1, 'systemctl cat etcd')).toContain('--snapshot-count=20003')
 })
 
+test('deploy prompts again for a change that it can plan only after starting a stopped cluster', async () => {
+  const change = 'deploy --allow-downtime --soak 0s --etcd-args=--snapshot-count=20005'
+  await lab.on(1, 'systemctl stop etcd')
+  const { code, log } = await command(change, [
+    [QUESTION, 'y\r'],
+    [QUESTION, 'n\r'],
+  ])
+  expect([code, log]).toEqual([1, expect.stringMatching(/State: +this run has applied: start/)])
+  expect(await lab.on(1, 'systemctl is-active etcd && systemctl cat etcd')).not.toContain('20005')
+})
+
 test("after Ctrl-C, deploy finishes the current member without a CI runner's time limit, and prints its state", async () => {
   const before = await startedAt()
   const afterRestart = async (): Promise<string> => {
