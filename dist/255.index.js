@@ -372,27 +372,6 @@ const JUDGES = {
 	'links up': judgeAllLinks,
 	'cluster version': judgeClusterVersion,
 };
-const judgeSameData = (hashes, view) => {
-	const firsts = new Map();
-	for (const hash of hashes) {
-		const version = findMember(view, hash.member)?.status?.version ?? '';
-		const first = firsts.get(version);
-		firsts.set(version, first ?? hash);
-		if (!first)
-			continue;
-		const differ = (what, final) => ({
-			ok: false,
-			member: hash.member,
-			reason: `its ${what} differs from that of ${first.member}`,
-			final,
-		});
-		if (hash.compactRevision !== first.compactRevision)
-			return differ('compact revision', false);
-		if (hash.hash !== first.hash)
-			return differ('data (HashKV at one revision)', true);
-	}
-	return PASSED;
-};
 
 // EXTERNAL MODULE: ./src/cluster/roll/turn.ts
 var roll_turn = __webpack_require__(61077);
@@ -2108,16 +2087,19 @@ const requireSameData = async (work, when, compare = 'if all are healthy') => {
 				driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`);
 				return false;
 			}
-			const pace = (0,divergence/* hashPaceFor */.FG)(view.members.flatMap(({ status }) => status ?? []));
-			const hashes = await callKeepingCachedView(work, () => driver.hashKv(newestRevision(view), pace));
-			const verdict = judgeSameData(hashes, view);
-			if (verdict.ok)
-				return true;
-			why = describeRefusal(verdict);
-			if (verdict.final) {
+			const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []));
+			const pace = (0,divergence/* hashPaceFor */.FG)(members.map(({ status }) => status));
+			const hash = () => driver.hashKv(newestRevision(view), pace, members);
+			const compared = await callKeepingCachedView(work, hash);
+			if (compared.divergence) {
+				why = `${divergence/* DIVERGED */.TL}: ${(0,divergence/* describeDivergence */.SB)(compared.divergence)}`;
 				step = divergence/* DIVERGED_STEP */.oJ;
 				break;
 			}
+			const missing = view.members.find(({ name }) => !compared.matching?.includes(name));
+			if (!missing)
+				return true;
+			why = compared.unknown ?? `${missing.name}: ${missing.reason || 'it returned no hash'}`;
 		}
 		catch (error) {
 			why = (0,src_failure/* errorClause */.Y7)(error);
@@ -6293,16 +6275,16 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 		siteOf: (name) => byName.get(name),
 		loopbackOf: (name) => loopbackOf(name)?.ask,
 	};
+	const queriesOf = (name) => memberQueriesAt(memberOf(name), siteOf(name));
+	const dataQueries = {
+		statuses: (asked) => Promise.all(asked.map(({ name }) => queriesOf(name).status())),
+		hashes: (asked, revision) => Promise.all(asked.map(({ name, status }) => queriesOf(name).hash(revision, status))),
+	};
 	return {
 		now: () => performance.now(),
 		sleep: (ms, wake) => (0,promises_.setTimeout)(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
 		observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
-		hashKv: (revision, pace) => (0,observe_data/* queryKeyHashes */.Y4)(currentMembers().map(({ name, clientUrl }) => ({
-			name,
-			run: (0,etcdctl/* etcdctlOn */.z$)(siteOf(name)),
-			access: { endpoint: clientUrl },
-			preloadDatabase: () => preloadDatabase(siteOf(name)),
-		})), revision, pace),
+		hashKv: (revision, pace, asked) => (0,observe_data/* compareHashes */.i0)(asked, dataQueries, { revision, pace }),
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
 		arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
 		swap: (name) => (0,roll/* swapStaged */.Ev)(siteOf(name)),
@@ -13091,4 +13073,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '21146cb9da91f8c3559874b163a7acd9139551fb2eeeca0eca7e68756c99dc07') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');

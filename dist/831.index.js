@@ -20451,20 +20451,14 @@ const probeRootAccess = async (run, endpoint) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   E5: function() { return /* binding */ compareData; },
 /* harmony export */   KQ: function() { return /* binding */ observedComparison; },
-/* harmony export */   Y4: function() { return /* binding */ queryKeyHashes; }
+/* harmony export */   i0: function() { return /* binding */ compareHashes; }
 /* harmony export */ });
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(58500);
 /* harmony import */ var node_timers_promises__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_timers_promises__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 /* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78663);
-/* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(50322);
-/* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(43941);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(1633);
-/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(33309);
-
-
-
+/* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(33309);
 
 
 
@@ -20488,9 +20482,11 @@ const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
 	const isSmall = pace === 'together';
 	if (!isSmall && !recheck.doubtful)
 		return { unknown: TOO_LARGE };
+	const revision = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(voters.map(({ status }) => status.revision)) ?? _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX;
+	const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs });
 	if (recheck.divergence === undefined)
-		return compareHashes(voters, pace, queries, pauseMs);
-	const hashed = isSmall ? await compareHashes(voters, pace, queries, pauseMs) : undefined;
+		return hash();
+	const hashed = isSmall ? await hash() : undefined;
 	return {
 		divergence: hashed?.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
 	};
@@ -20523,8 +20519,7 @@ const askVoterStatuses = async (voters, queries) => {
 	const followers = await ask(voters.filter((member) => !isLeader(member)));
 	return [...followers, ...(await ask(voters.filter(isLeader)))];
 };
-const compareHashes = async (voters, pace, queries, pauseMs) => {
-	let revision = (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(voters.map(({ status }) => status.revision)) ?? _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX;
+const compareHashes = async (voters, queries, { revision, pace, pauseMs = PAUSE_MS }) => {
 	let unknown = COMPACTING;
 	let proofs = 0;
 	for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
@@ -20532,7 +20527,7 @@ const compareHashes = async (voters, pace, queries, pauseMs) => {
 		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .askAtHashPace */ .mk)(voters, pace, (some) => queries.hashes(some, at));
 		const failed = answers.findIndex((answer) => !answer.ok);
 		const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []));
-		const common = at === _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX ? commonValue(newest) : at;
+		const common = at === _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX ? commonValue(newest) : at;
 		const hashes = memberHashes(voters, answers);
 		const verdict = common === undefined ? UNCLEAR : (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeHashes */ .Q5)(hashes, common);
 		if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS)
@@ -20551,8 +20546,8 @@ const compareHashes = async (voters, pace, queries, pauseMs) => {
 		const known = allAnswered
 			? newest
 			: (await askVoterStatuses(voters, queries)).map(({ status }) => status.revision);
-		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX;
-		revision = isUnclear ? _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(known) ?? revision);
+		const isUnclear = allAnswered && verdict.kind === 'unclear' && revision !== _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX;
+		revision = isUnclear ? _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX : ((0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(known) ?? revision);
 	}
 	const isExpected = unknown === COMPACTING || OUTDATED_REVISION.test(unknown) || isAccessDenied(unknown);
 	return isExpected ? { unknown } : { unknown, isUnexpected: true };
@@ -20577,47 +20572,6 @@ const observedComparison = ({ cluster, silent = [] }) => {
 	if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined)
 		return undefined;
 	return cluster.statuses?.length === cluster.members.length ? cluster.dataCompared : undefined;
-};
-const TRIES = 5;
-const COMMAND_TIMEOUT_MS = 60_000;
-const queryKeyHashes = async (members, revision, pace, pauseMs = PAUSE_MS) => {
-	for (let triesLeft = TRIES, at = revision;; triesLeft--) {
-		const now = at;
-		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .askAtHashPace */ .mk)(members, pace, (some) => Promise.all(some.map((one) => askHash(one, now, pace))));
-		const found = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
-		const allAnswered = found.length === members.length;
-		const atSameRevision = allAnswered && (at !== _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX || countDistinct(found, 'revision') <= 1);
-		if (atSameRevision && (triesLeft <= 1 || countDistinct(found, 'compactRevision') <= 1)) {
-			return found.map(({ hash, compactRevision }, index) => ({
-				member: members[index].name,
-				hash,
-				compactRevision,
-			}));
-		}
-		// One extra try is allowed if all answered and only their revisions differ.
-		if (triesLeft <= 0 || (triesLeft === 1 && !allAnswered))
-			throw noHashFailure(members, answers);
-		at = (allAnswered && !atSameRevision && (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .lowestRevision */ .cc)(found.map((row) => row.revision))) || _ask_js__WEBPACK_IMPORTED_MODULE_7__/* .NEWEST */ .RX;
-		await (0,node_timers_promises__WEBPACK_IMPORTED_MODULE_0__.setTimeout)(pauseMs);
-	}
-};
-const countDistinct = (found, field) => new Set(found.map((row) => row[field])).size;
-const askHash = async ({ run, access, preloadDatabase }, revision, pace) => {
-	if (pace === 'one by one')
-		await preloadDatabase?.();
-	const { argv, timeoutMs } = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_4__/* .endpointHashKv */ .jd)({ commandTimeoutMs: COMMAND_TIMEOUT_MS, ...access }, revision);
-	return (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_5__/* .hashKvAnswer */ .qj)(await run(argv, timeoutMs), access.endpoint);
-};
-const noHashFailure = (members, answers) => {
-	const failed = answers.findIndex((answer) => !answer.ok);
-	const answer = answers[failed];
-	const reason = answer && !answer.ok ? answer.reason : undefined;
-	return new _failure_js__WEBPACK_IMPORTED_MODULE_6__/* .Failure */ .HR({
-		what: 'cannot compare the data of the members',
-		where: members[failed]?.name,
-		why: reason,
-		...((0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .stepOnAuthenticationError */ .e2)(reason ?? '') ?? (0,_failure_js__WEBPACK_IMPORTED_MODULE_6__/* .retryAfter */ .P9)('check the health of that member')),
-	});
 };
 
 
@@ -41357,4 +41311,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '21146cb9da91f8c3559874b163a7acd9139551fb2eeeca0eca7e68756c99dc07') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');

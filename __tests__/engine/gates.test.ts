@@ -3,7 +3,6 @@ import { MEMBER_CONDITIONS } from '../../src/cluster/roll/phase.js'
 import {
   type ClusterRequirements,
   judgeCluster,
-  judgeSameData,
   judgeMember,
   type MemberRequirements,
 } from '../../src/engine/gates.js'
@@ -234,40 +233,6 @@ describe('the cluster health check between restarts', () => {
         condition,
       }),
   )
-})
-
-const hash = (member: string, value = '1', compactRevision = '5') => ({
-  member,
-  hash: value,
-  compactRevision,
-})
-const cIsNewer = viewOf([memberOf('c', { status: statusOf('c', { version: '3.6.14' }) })])
-
-describe("the comparison of the members' data hashes", () => {
-  it.each([
-    { name: 'equal hashes', view: viewOf(), hashes: [hash('a'), hash('b'), hash('c')] },
-    {
-      name: 'different hashes from members with different versions',
-      view: cIsNewer,
-      hashes: [hash('a'), hash('b'), hash('c', '2')],
-    },
-  ])('passes $name', ({ view, hashes }) => expect(judgeSameData(hashes, view)).toEqual({ ok: true }))
-
-  it('fails without a retry if the data of a member differs', () =>
-    expect(judgeSameData([hash('a'), hash('b'), hash('c', '2')], viewOf())).toMatchObject({
-      ok: false,
-      member: 'c',
-      reason: expect.stringMatching(/HashKV/),
-      final: true,
-    }))
-
-  it('retries while a compaction is in progress', () =>
-    expect(judgeSameData([hash('a'), hash('b', '2', '6')], viewOf())).toMatchObject({
-      ok: false,
-      member: 'b',
-      reason: expect.stringMatching(/compact revision/),
-      final: false,
-    }))
 })
 
 describe('the health check of a restarted member', () => {

@@ -37,9 +37,9 @@ describe('health polls during a rolling change', () => {
     ['hashKv', 600, ['observe']],
   ] as const)('are reused after the call %s only if it was fast (%i ms)', async (call, ms, next) => {
     const { go, run, cluster } = setUp(['good', 'good', 'good'], '3.5.30', false)
-    const slowly = async (first: string, second: never) => {
+    const slowly = async (first: string, second: never, third: never) => {
       cluster.advance(ms)
-      return run.world[call](first, second)
+      return run.world[call](first, second, third)
     }
     await go({ [call]: slowly })
     const names = run.done.map(({ name }) => name).filter((name) => name !== 'hook')
@@ -97,9 +97,9 @@ describe('health polls during a rolling change', () => {
       return { ...view, members }
     }
     const asked: string[] = []
-    const hashKv: ClusterDriver['hashKv'] = (revision, pace) => {
+    const hashKv: ClusterDriver['hashKv'] = (revision, ...others) => {
       asked.push(revision)
-      return run.world.hashKv(revision, pace)
+      return run.world.hashKv(revision, ...others)
     }
     await go({ observe, hashKv })
     expect(asked).toEqual(['100', '100'])
@@ -125,9 +125,9 @@ describe('health polls during a rolling change', () => {
     const asked: string[] = []
     await go({
       observe,
-      hashKv: (revision, at) => {
+      hashKv: (revision, at, members) => {
         asked.push(at)
-        return run.world.hashKv(revision, at)
+        return run.world.hashKv(revision, at, members)
       },
     })
     expect(asked).toEqual([pace, pace])

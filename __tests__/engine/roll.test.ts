@@ -1,11 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { DIVERGED_NEXT } from '../../src/cluster/status/divergence.js'
+import type { ClusterDriver } from '../../src/engine/port.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
 import { defaultAdvice, failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
 
 const step = (member: string) => ['hook-before', `arm ${member}`, `swap ${member}`, `restart ${member}`]
 const end = (member: string) => [`disarm ${member}`, 'hook-after']
+const thirdDiffers: ClusterDriver['hashKv'] = async () => ({
+  divergence: {
+    shownBy: 'hashes',
+    sides: [
+      { members: ['etcd-3'], holds: 'hashes to 8' },
+      { members: ['etcd-1', 'etcd-2'], holds: 'hash to 7' },
+    ],
+  },
+})
 
 describe('a rolling change', () => {
   it('restarts followers in order, then transfers leadership to an updated member and restarts the old leader', async () => {
@@ -156,33 +166,30 @@ describe('a rolling change', () => {
 
   it('stops before any change if the data hashes of the members differ', async () => {
     const { go, calls } = setUp(['good', 'good', 'good'])
-    const hashKv = () =>
-      Promise.resolve(
-        ['etcd-1', 'etcd-2', 'etcd-3'].map((member) => ({ member, hash: member, compactRevision: '1' })),
-      )
-    const failure = await failureOf(go({ hashKv }))
-    expect(failure.facts.why).toEqual(mentioning('etcd-2: ', 'HashKV'))
+    const failure = await failureOf(go({ hashKv: thirdDiffers }))
+    expect(failure.facts.why).toMatchInlineSnapshot(
+      `"the members hold different data: etcd-3 hashes to 8, etcd-1 and etcd-2 hash to 7"`,
+    )
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"could not verify that the members have the same data before the rolling restart"`,
     )
     expect(calls()).toEqual([])
   })
 
+  it('stops before any change if the comparison of the data did not cover every member', async () => {
+    const { go, calls } = setUp(['good', 'good', 'good'])
+    const { facts } = await failureOf(go({ hashKv: async () => ({ matching: ['etcd-1', 'etcd-2'] }) }))
+    expect(facts.why).toBe('etcd-3: it returned no hash')
+    expect(calls()).toEqual([])
+  })
+
   it('compares the data of a repaired member before it restarts any healthy member', async () => {
     const { go, calls, cluster } = setUp(['good', 'good', 'good'], '3.5.16')
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
-    const hashKv = () =>
-      Promise.resolve(
-        ['etcd-1', 'etcd-2', 'etcd-3'].map((member) => ({
-          member,
-          hash: member === 'etcd-3' ? '8' : '7',
-          compactRevision: '1',
-        })),
-      )
-    const failure = await failureOf(go({ hashKv }))
+    const failure = await failureOf(go({ hashKv: thirdDiffers }))
     expect(failure.facts).toMatchObject({
       what: mentioning('etcd-2'),
-      why: mentioning('etcd-3: ', 'HashKV'),
+      why: mentioning('etcd-3 hashes to 8'),
       next: mentioning(DIVERGED_NEXT),
     })
     expect(failure.result).toMatchObject({ rolled: ['etcd-3'], untouched: ['etcd-1', 'etcd-2'] })

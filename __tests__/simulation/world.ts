@@ -191,11 +191,13 @@ export const startRun = (
       call('hashKv', '', () => {
         if (cluster.hosts.some((host) => !cluster.isReady(host)))
           throw new Failure({ what: 'a member did not answer' })
-        return cluster.hosts.map(({ name, life }) => ({
-          member: name,
-          hash: String(life?.foundedAt),
-          compactRevision: '1',
+        const sides = cluster.hosts.map(({ name, life }) => ({
+          members: [name],
+          holds: `hashes to ${life?.foundedAt}`,
         }))
+        return sides.every(({ holds }) => holds === sides[0]?.holds)
+          ? { matching: cluster.hosts.map(({ name }) => name) }
+          : { divergence: { shownBy: 'hashes' as const, sides } }
       }),
     moveLeader: (from, { name: to }) =>
       onHost('moveLeader', from, (host) => {

@@ -19,8 +19,7 @@ import { toAnswer, parseMemberList } from '../etcd/api/replies.js'
 import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { Failure, type NextStep, retryAfter } from '../failure.js'
 import { countLastingSources } from '../host/connections.js'
-import { etcdctlOn, runEtcdctl } from '../host/etcdctl.js'
-import { preloadDatabase } from '../host/read-ahead.js'
+import { runEtcdctl } from '../host/etcdctl.js'
 import { armRevert, disarmRevert, revertNow } from '../host/revert.js'
 import { readUnconfirmedChange, ROOTS, swapStaged } from '../host/roll.js'
 import {
@@ -34,10 +33,11 @@ import { dataDirAt, type Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 import { readMemberHistory } from '../host/start-history.js'
 import { syncDatabase } from '../host/sync-database.js'
-import { queryKeyHashes } from '../observe/data.js'
+import { compareHashes, type DataQueries } from '../observe/data.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
+import { memberQueriesAt } from '../observe/snapshot-source.js'
 import { untilAborted } from '../time/abort.js'
 import type { ObservationTargets } from './ask-member.js'
 import { sshHealthHosts } from './health-hosts.js'
@@ -287,21 +287,17 @@ export const sshDriver = ({
     siteOf: (name) => byName.get(name),
     loopbackOf: (name) => loopbackOf(name)?.ask,
   }
+  const queriesOf = (name: string) => memberQueriesAt(memberOf(name), siteOf(name))
+  const dataQueries: DataQueries = {
+    statuses: (asked) => Promise.all(asked.map(({ name }) => queriesOf(name).status())),
+    hashes: (asked, revision) =>
+      Promise.all(asked.map(({ name, status }) => queriesOf(name).hash(revision, status))),
+  }
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
     observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
-    hashKv: (revision, pace) =>
-      queryKeyHashes(
-        currentMembers().map(({ name, clientUrl }) => ({
-          name,
-          run: etcdctlOn(siteOf(name)),
-          access: { endpoint: clientUrl },
-          preloadDatabase: () => preloadDatabase(siteOf(name)),
-        })),
-        revision,
-        pace,
-      ),
+    hashKv: (revision, pace, asked) => compareHashes(asked, dataQueries, { revision, pace }),
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
     arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),

@@ -1,6 +1,6 @@
-import { hashPaceFor, DIVERGED_STEP } from '../cluster/status/divergence.js'
+import { describeDivergence, DIVERGED, DIVERGED_STEP, hashPaceFor } from '../cluster/status/divergence.js'
 import { errorClause, type NextStep } from '../failure.js'
-import { judgeCluster, judgeMember, judgeSameData } from './gates.js'
+import { judgeCluster, judgeMember } from './gates.js'
 import {
   notYet,
   PASSED,
@@ -10,7 +10,6 @@ import {
   type RollPolicy,
   type RollTask,
   type ClusterDriver,
-  describeRefusal,
   refusalFacts,
 } from './port.js'
 import { cancelledBefore, rollFailure, wordsForTask } from './stop.js'
@@ -132,15 +131,18 @@ export const requireSameData = async (
         driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`)
         return false
       }
-      const pace = hashPaceFor(view.members.flatMap(({ status }) => status ?? []))
-      const hashes = await callKeepingCachedView(work, () => driver.hashKv(newestRevision(view), pace))
-      const verdict = judgeSameData(hashes, view)
-      if (verdict.ok) return true
-      why = describeRefusal(verdict)
-      if (verdict.final) {
+      const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []))
+      const pace = hashPaceFor(members.map(({ status }) => status))
+      const hash = () => driver.hashKv(newestRevision(view), pace, members)
+      const compared = await callKeepingCachedView(work, hash)
+      if (compared.divergence) {
+        why = `${DIVERGED}: ${describeDivergence(compared.divergence)}`
         step = DIVERGED_STEP
         break
       }
+      const missing = view.members.find(({ name }) => !compared.matching?.includes(name))
+      if (!missing) return true
+      why = compared.unknown ?? `${missing.name}: ${missing.reason || 'it returned no hash'}`
     } catch (error) {
       why = errorClause(error)
     }

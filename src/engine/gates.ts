@@ -2,7 +2,6 @@ import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
 import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll/phase.js'
 import { isNearQuota, shortSize } from '../cluster/sizes.js'
-import type { KeysHash } from '../cluster/status/divergence.js'
 import type { MendsLinks } from '../cluster/status/peer-links.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import {
@@ -371,27 +370,3 @@ const JUDGES: Readonly<Record<ClusterCondition, (view: ClusterView, want: Curren
     'links up': judgeAllLinks,
     'cluster version': judgeClusterVersion,
   }
-
-/**
- * Checks that the members' hashes match. Compares only members of one version, because the hash's input
- * differs between minors. Different compact revisions mean that a compaction is in progress, and call for a
- * retry (etcd tests/robustness/client/kvhash.go).
- */
-export const judgeSameData = (hashes: readonly KeysHash[], view: ClusterView): Verdict => {
-  const firsts = new Map<string, KeysHash>()
-  for (const hash of hashes) {
-    const version = findMember(view, hash.member)?.status?.version ?? ''
-    const first = firsts.get(version)
-    firsts.set(version, first ?? hash)
-    if (!first) continue
-    const differ = (what: string, final: boolean): Verdict => ({
-      ok: false,
-      member: hash.member,
-      reason: `its ${what} differs from that of ${first.member}`,
-      final,
-    })
-    if (hash.compactRevision !== first.compactRevision) return differ('compact revision', false)
-    if (hash.hash !== first.hash) return differ('data (HashKV at one revision)', true)
-  }
-  return PASSED
-}

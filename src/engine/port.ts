@@ -10,7 +10,7 @@ import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { TurnAct, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/answers.js'
-import type { HashPace, KeysHash } from '../cluster/status/divergence.js'
+import type { DataCompared, HashPace } from '../cluster/status/divergence.js'
 import type { MendsLinks } from '../cluster/status/peer-links.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
 import type { NextStep } from '../failure.js'
@@ -130,8 +130,12 @@ export interface ClusterDriver {
    * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
   observe(closely?: readonly string[]): Promise<ClusterView>
-  /** Hashes the keys of all members at one revision: at `revision`, unless that is unavailable. */
-  hashKv(revision: string, pace: HashPace): Promise<readonly KeysHash[]>
+  /** Compares the members' key hashes as the health check does. The first try is at `revision`. */
+  hashKv(
+    revision: string,
+    pace: HashPace,
+    members: readonly { readonly name: string; readonly status: StatusEntry }[],
+  ): Promise<DataCompared>
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
   moveLeader(from: string, to: Successor): Promise<void>
   /**

@@ -6,7 +6,6 @@ import {
   authenticationRefusal,
   type HashKvEntry,
   type StatusEntry,
-  stepOnAuthenticationError,
 } from '../cluster/status/answers.js'
 import {
   divergenceIn,
@@ -22,11 +21,7 @@ import {
   judgeHashes,
   type MemberHash,
   lowestRevision,
-  type KeysHash,
 } from '../cluster/status/divergence.js'
-import { endpointHashKv, type EtcdctlAccess, type RunEtcdctl } from '../etcd/api/etcdctl.js'
-import { hashKvAnswer } from '../etcd/api/replies.js'
-import { Failure, retryAfter } from '../failure.js'
 import { NEWEST } from './ask.js'
 
 /** A member that serves. */
@@ -73,8 +68,10 @@ export const compareData = async (
   const pace = hashPaceFor(voters.map(({ status }) => status))
   const isSmall = pace === 'together'
   if (!isSmall && !recheck.doubtful) return { unknown: TOO_LARGE }
-  if (recheck.divergence === undefined) return compareHashes(voters, pace, queries, pauseMs)
-  const hashed = isSmall ? await compareHashes(voters, pace, queries, pauseMs) : undefined
+  const revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? NEWEST
+  const hash = () => compareHashes(voters, queries, { revision, pace, pauseMs })
+  if (recheck.divergence === undefined) return hash()
+  const hashed = isSmall ? await hash() : undefined
   return {
     divergence: hashed?.divergence ? { ...hashed.divergence, historiesDiffer: true } : recheck.divergence,
   }
@@ -129,18 +126,26 @@ const askVoterStatuses = async (voters: readonly DataMember[], queries: DataQuer
   return [...followers, ...(await ask(voters.filter(isLeader)))]
 }
 
+interface HashOptions {
+  /** The revision of the first try. */
+  readonly revision: string
+  readonly pace: HashPace
+  readonly pauseMs?: number
+}
+
 /**
- * Compares the voters' key hashes, in up to five tries. Returns a divergence if they differ three times in a
- * row, or `unknown` with a reason if they cannot be compared. Retries use the newest common revision, or each
- * member's own newest if their compactions differ (see queryKeyHashes).
+ * Compares the voters' key hashes, in up to five tries (after etcd tests/robustness/client/kvhash.go).
+ * Returns a divergence if they differ three times in a row, or `unknown` if they cannot be compared.
+ *
+ * Retries use the newest common revision, or NEWEST if the members' compactions differ. etcd always hashes
+ * that afresh, whereas at its compact revision a member returns a cached hash unless it was restarted since
+ * (server/storage/mvcc/hash.go, HashByRev).
  */
-const compareHashes = async (
+export const compareHashes = async (
   voters: readonly DataMember[],
-  pace: HashPace,
   queries: DataQueries,
-  pauseMs: number,
+  { revision, pace, pauseMs = PAUSE_MS }: HashOptions,
 ): Promise<DataCompared> => {
-  let revision = lowestRevision(voters.map(({ status }) => status.revision)) ?? NEWEST
   let unknown = COMPACTING
   let proofs = 0
   for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
@@ -212,78 +217,4 @@ const toSample = ({ name, status }: DataMember): DataSample => ({ name, status }
 export const observedComparison = ({ cluster, silent = [] }: Observed): DataCompared | undefined => {
   if (!cluster || silent.length > 0 || cluster.elsewhere !== undefined) return undefined
   return cluster.statuses?.length === cluster.members.length ? cluster.dataCompared : undefined
-}
-
-/** A member, with the etcdctl runner that reaches it. */
-export interface HashSource {
-  readonly name: string
-  readonly run: RunEtcdctl
-  readonly access: EtcdctlAccess
-  /** Brings a large database into its host's memory, which makes the hash much faster. Must not reject. */
-  readonly preloadDatabase?: () => Promise<unknown>
-}
-
-const TRIES = 5
-
-/** A hash reads the whole keyspace. */
-const COMMAND_TIMEOUT_MS = 60_000
-
-/**
- * Returns each member's key hash at one common revision: `revision`, or else the newest that all have (after
- * etcd tests/robustness/client/kvhash.go). Retries briefly; the returned compactions may still differ. Throws
- * Failure if a member does not answer, or no common revision is reached. Retries start from NEWEST, which
- * etcd always hashes afresh: at its compact revision, a member returns a cached hash unless it was restarted
- * since (server/storage/mvcc/hash.go, HashByRev).
- */
-export const queryKeyHashes = async (
-  members: readonly HashSource[],
-  revision: string,
-  pace: HashPace,
-  pauseMs = PAUSE_MS,
-): Promise<readonly KeysHash[]> => {
-  for (let triesLeft = TRIES, at = revision; ; triesLeft--) {
-    const now = at
-    const answers = await askAtHashPace(members, pace, (some) =>
-      Promise.all(some.map((one) => askHash(one, now, pace))),
-    )
-    const found = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
-    const allAnswered = found.length === members.length
-    const atSameRevision = allAnswered && (at !== NEWEST || countDistinct(found, 'revision') <= 1)
-    if (atSameRevision && (triesLeft <= 1 || countDistinct(found, 'compactRevision') <= 1)) {
-      return found.map(({ hash, compactRevision }, index) => ({
-        member: members[index]!.name,
-        hash,
-        compactRevision,
-      }))
-    }
-    // One extra try is allowed if all answered and only their revisions differ.
-    if (triesLeft <= 0 || (triesLeft === 1 && !allAnswered)) throw noHashFailure(members, answers)
-    at = (allAnswered && !atSameRevision && lowestRevision(found.map((row) => row.revision))) || NEWEST
-    await sleep(pauseMs)
-  }
-}
-
-const countDistinct = (found: readonly HashKvEntry[], field: 'revision' | 'compactRevision'): number =>
-  new Set(found.map((row) => row[field])).size
-
-const askHash = async (
-  { run, access, preloadDatabase }: HashSource,
-  revision: string,
-  pace: HashPace,
-): Promise<Answer<HashKvEntry>> => {
-  if (pace === 'one by one') await preloadDatabase?.()
-  const { argv, timeoutMs } = endpointHashKv({ commandTimeoutMs: COMMAND_TIMEOUT_MS, ...access }, revision)
-  return hashKvAnswer(await run(argv, timeoutMs), access.endpoint)
-}
-
-const noHashFailure = (members: readonly HashSource[], answers: readonly Answer<HashKvEntry>[]): Failure => {
-  const failed = answers.findIndex((answer) => !answer.ok)
-  const answer = answers[failed]
-  const reason = answer && !answer.ok ? answer.reason : undefined
-  return new Failure({
-    what: 'cannot compare the data of the members',
-    where: members[failed]?.name,
-    why: reason,
-    ...(stepOnAuthenticationError(reason ?? '') ?? retryAfter('check the health of that member')),
-  })
 }

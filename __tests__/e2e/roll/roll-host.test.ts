@@ -90,12 +90,10 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
   })
 
   test('all members return equal hashes, and leadership is transferred', async () => {
-    const hashes = await world.hashKv('0', 'one by one')
-    expect(hashes.map(({ member }) => member)).toEqual(HOSTS.map(name))
-    expect(new Set(hashes.map(({ hash }) => hash)).size).toBe(1)
-    expect(hashes[0]?.hash).toMatch(/^[1-9]\d+$/)
-
     const view = await world.observe()
+    const members = view.members.map((member) => ({ name: member.name, status: member.status! }))
+    expect(await world.hashKv('0', 'one by one', members)).toEqual({ matching: HOSTS.map(name) })
+
     const leader = view.members.find(({ status }) => status?.leader === status?.memberId)!
     const other = view.members.find((member) => member !== leader)!
     const heir = ({ name, status }: typeof leader) => ({ name, id: status!.memberId })

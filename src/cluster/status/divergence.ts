@@ -214,15 +214,10 @@ export const askAtHashPace = async <M, A>(
 }
 
 /** The hash of one member's keys at the revision that all were asked for, as decimal text. */
-export interface KeysHash {
-  readonly member: string
+export interface MemberHash {
+  readonly name: string
   readonly hash: string
   readonly compactRevision: string
-}
-
-/** A member's hash together with its release. */
-export interface MemberHash extends Omit<KeysHash, 'member'> {
-  readonly name: string
   /** X.Y.Z: what goes into the hash differs between releases. */
   readonly version: string
 }
