@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 99978:
+/***/ 22550:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -350,14 +350,15 @@ const judgeClusterVersion = (view, { task, done }) => {
 		return PASSED;
 	return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`);
 };
-const whyCannotGoBack = ({ members }, target) => {
+const whyCannotGoBack = ({ members, listed }, target) => {
 	const ahead = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
 		? [{ name, ...status }]
 		: []);
 	const unready = ahead.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
 	if (unready)
 		return `the data of ${unready.name} has the format of ${(0,cluster_version/* minorOf */.Hs)(unready.storageVersion)}`;
-	return ahead.length === members.length && ahead.every(({ downgradeTo }) => downgradeTo === undefined)
+	return ahead.length === (listed ?? members).length &&
+		ahead.every(({ downgradeTo }) => downgradeTo === undefined)
 		? 'no downgrade is enabled any more, so the cluster version is about to rise'
 		: undefined;
 };
@@ -2397,6 +2398,9 @@ const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === 
 const versionAfter = ({ desired: { release }, observed, plan }, member) => release.kept || isHeldBack(plan, member.name)
 	? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w)(observed, member), observed.cluster)
 	: release.version;
+const listedOutside = (members, { cluster }) => (cluster?.members ?? [])
+	.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
+	.map(({ id }) => id);
 const rollTask = ({ desired, observed, plan }) => {
 	const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const { cluster } = observed;
@@ -2427,6 +2431,8 @@ const rollTask = ({ desired, observed, plan }) => {
 				upgradedProcessField(observed, member.name, plan)),
 		})),
 		upgradesFrom,
+		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
+		...(plan.rollout && { leftOut: listedOutside(desired.members, observed) }),
 		clusterId: cluster?.clusterId ?? '',
 		full: (0,risks/* fullDatabases */.MA)(observed),
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
@@ -2460,9 +2466,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 		};
 	}),
 	act: 'renew',
-	leftOut: (observed.cluster?.members ?? [])
-		.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
-		.map(({ id }) => id),
+	leftOut: listedOutside(members, observed),
 	clusterId: observed.cluster?.clusterId ?? '',
 	full: (0,risks/* fullDatabases */.MA)(observed),
 	minorUpgrade: false,
@@ -2497,7 +2501,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				name: member.name,
 				...how,
 				votes: act !== 'join' && isVoter(observed, member),
-				version: act === 'join' ? version : kept,
+				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w)(observed, member), version) : kept,
 				roll: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(act === 'join' ? {} : outdatedListField(observed, member.name)),
@@ -5566,7 +5570,10 @@ const parseWritten = (stdout) => {
 };
 const parseLeases = (stdout) => (0,replies/* asObjects */.Nt)(parseKeysReply(stdout)['leases']).map((row) => asLease(row['id'] ?? row['ID']));
 
+// EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
+var snapshot_file = __webpack_require__(38177);
 ;// CONCATENATED MODULE: ./src/observe/keys.ts
+
 
 
 
@@ -5670,7 +5677,7 @@ const examineSnapshotEtcd = async (session, { etcdctl, status, pages, bump }) =>
 		hash,
 		sizeBytes: dbSize,
 		sizeInUseBytes: dbSizeInUse,
-		release: /^\d{1,3}\.\d{1,3}/.exec(bucket('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? '',
+		release: (0,snapshot_file/* minorOfDatabase */.u$)(pages),
 		alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
 		access: (0,database/* authenticationInDatabase */.hj)(pages) ?? { isOn: false, users: undefined, roles: undefined },
 		leases: leases.size,
@@ -7313,12 +7320,6 @@ const thawMembers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,
 	await context.audit(host, 'resumed its suspended process');
 }, context.signal);
 
-// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
-var releases_release = __webpack_require__(20532);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
-var upgrade_rules = __webpack_require__(77559);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
-var upgrade = __webpack_require__(74593);
 // EXTERNAL MODULE: ./src/etcd/unit/found-start.ts
 var found_start = __webpack_require__(59164);
 // EXTERNAL MODULE: ./src/etcd/unit/read-unit.ts
@@ -7372,53 +7373,6 @@ var old_cluster = __webpack_require__(22552);
 
 
 
-
-
-
-const restoreVersion = (situation, snapshot) => {
-	const { desired, observed } = situation;
-	const { release, minor, isOldData } = snapshot;
-	// A destroy removes the unit, but leaves the release on which the old data ran.
-	const hasRun = (version) => isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === minor && (0,upgrade/* canBumpRevision */.qK)(version);
-	const installed = desired.members
-		.map((member) => (0,state_hosts/* hostOf */.w)(observed, member))
-		.flatMap(({ service, binaries }) => {
-		const version = binaries.etcd?.version;
-		return version && (service.unit !== undefined || hasRun(version)) ? version : [];
-	});
-	return (desired.release.version ||
-		(0,old_cluster/* begunRestore */.y0)(situation)?.version ||
-		installed.find((version) => !(0,cluster_version/* isDowngrade */.qk)(installed, version)) ||
-		((0,upgrade/* canBumpRevision */.qK)(release) && release) ||
-		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED */.Q$));
-};
-const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
-const releaseFindings = (version, { minor }, isAdopted = false) => {
-	// A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
-	const advice = (release) => isAdopted
-		? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
-		: `set version to ${release}`;
-	const remedy = (better) => advice(upgrade_rules/* BEST_PATCH */.Gd[better] ?? better) +
-		(better === '3.5' && minor === '3.4'
-			? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
-			: '');
-	const about = (0,plan/* aboutInput */.qj)('version');
-	const ahead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
-	if (ahead < 0) {
-		const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
-		return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }];
-	}
-	if (ahead > 1) {
-		const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`;
-		return [{ kind: 'snapshot-too-old', about, problem, next: remedy(nextMinor(minor)) }];
-	}
-	return (0,plan_findings/* when */.z)(!(0,upgrade/* canBumpRevision */.qK)(version), {
-		kind: 'release-cannot-bump',
-		about,
-		problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-		next: remedy((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
-	});
-};
 const settingOn = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
 const hasOnlyStaleUnit = ({ layout }, host) => (0,evidence/* hasRetiredUnit */.YC)(host) &&
 	(settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== (0,cluster_places/* walFolder */.F9)(layout));
@@ -7607,10 +7561,20 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 		...(0,plan_findings/* when */.z)(has !== wanted, {
 			kind: 'restore-keeps-release',
 			problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-			next: 'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
-			advice: { set: { version: '' } },
+			...remedyForOtherRelease(observed, wanted),
 		}),
 	];
+};
+const remedyForOtherRelease = ({ hosts }, wanted) => {
+	const releases = [...new Set(hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))];
+	const version = releases.includes(wanted) ? wanted : (0,cluster_version/* lowestVersion */.fN)(releases);
+	const manually = 'replace etcd and its tools on that host with that release';
+	return releases.length < 2
+		? { next: `leave version out and deploy it afterwards, or ${manually}`, advice: { set: { version: '' } } }
+		: {
+			next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
+			advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
+		};
 };
 const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
@@ -8706,8 +8670,8 @@ const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
+var make_plan = __webpack_require__(63161);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 
 
@@ -8904,6 +8868,8 @@ const runRestoreHook = (run, when, member, observed) => {
 	return runMemberHook(run, when, member, { step: 'restore', version });
 };
 
+// EXTERNAL MODULE: ./src/etcd/releases/release.ts + 1 modules
+var releases_release = __webpack_require__(20532);
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/pki/new-ca.ts
@@ -9993,8 +9959,6 @@ var external_node_os_ = __webpack_require__(48161);
 var external_node_stream_promises_ = __webpack_require__(46466);
 // EXTERNAL MODULE: ./src/etcd/storage/byte-order.ts
 var byte_order = __webpack_require__(42801);
-// EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
-var snapshot_file = __webpack_require__(38177);
 // EXTERNAL MODULE: ./src/observe/health/probe.ts
 var health_probe = __webpack_require__(34737);
 // EXTERNAL MODULE: ./src/health/advice.ts
@@ -11830,6 +11794,8 @@ const leasedKeyNotes = (surveys) => [
 	...keySamplesInState(surveys, 'expired').map((keys) => `keys whose lease has ended are not restored: ${keys}`),
 ];
 
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade-rules.ts
+var upgrade_rules = __webpack_require__(77559);
 ;// CONCATENATED MODULE: ./src/plan/restore/binaries.ts
 
 
@@ -12224,6 +12190,110 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 var data_history = __webpack_require__(1907);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
 var other_etcds_neighbours = __webpack_require__(54374);
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
+var releases_upgrade = __webpack_require__(74593);
+// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
+var point_of_no_return = __webpack_require__(66128);
+;// CONCATENATED MODULE: ./src/plan/restore/release.ts
+
+
+
+
+
+
+
+
+
+
+const hasUnitInUse = (host) => host.service.unit !== undefined && !(0,evidence/* hasRetiredUnit */.YC)(host);
+const minorBeforeRestore = ({ desired, observed }, snapshot) => {
+	const hosts = observed.hosts.map((host) => (hasUnitInUse(host) ? host : { ...host, binaries: {} }));
+	const { minor, isAssumed } = (0,point_of_no_return/* oldestAcceptedMinor */.U7)(desired, { ...observed, hosts });
+	return minor === '' || isAssumed ? snapshot.minor : minor;
+};
+const installedRelease = ({ desired, observed }, snapshot) => {
+	// A destroy removes the unit, but leaves the release on which the old data ran.
+	const hasRun = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
+	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
+	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
+		const version = binaries.etcd?.version;
+		return version && (service.unit !== undefined || hasRun(version)) ? version : [];
+	});
+	const readers = installed.filter((version) => (0,cluster_version/* compareMinors */.I2)(version, `${snapshot.minor}.0`) >= 0);
+	return (0,cluster_version/* lowestVersion */.fN)(readers.length > 0 ? readers : installed);
+};
+const restoreVersion = (situation, snapshot) => {
+	const { release, minor } = snapshot;
+	const installed = installedRelease(situation, snapshot);
+	const wouldUpgrade = minor === minorBeforeRestore(situation, snapshot) &&
+		minor in upgrade_rules/* BEST_PATCH */.Gd &&
+		(0,cluster_version/* compareMinors */.I2)(installed, `${minor}.0`) > 0 &&
+		!situation.desired.layout.adopted;
+	// In a paused upgrade, an upgraded member may have taken the snapshot.
+	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
+	return (situation.desired.release.version ||
+		(0,old_cluster/* begunRestore */.y0)(situation)?.version ||
+		(!wouldUpgrade && installed) ||
+		(isReleaseUsable && release) ||
+		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED */.Q$));
+};
+const upgradeCompletedByRestore = (situation, snapshot) => {
+	const [from, to] = [minorBeforeRestore(situation, snapshot), situation.desired.release.version];
+	return from !== '' && (0,cluster_version/* compareMinors */.I2)(to, `${from}.0`) > 0 ? { from, to, removed: [] } : undefined;
+};
+const limitFindings = (situation, snapshot) => {
+	const { desired, observed } = situation;
+	if (!(0,point_of_no_return/* isLimited */.lU)(desired, observed))
+		return [];
+	const { version } = desired.release;
+	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
+	const kept = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
+	const previous = (0,releases_upgrade/* canBumpRevision */.qK)(kept) ? kept : (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(kept)] ?? kept);
+	const canGoBack = (0,cluster_version/* isDowngrade */.qk)([version], previous) && !desired.layout.adopted;
+	const undo = canGoBack ? `restore with version ${previous}` : undefined;
+	const upgrade = upgradeCompletedByRestore(situation, snapshot);
+	if (upgrade)
+		return [(0,point_of_no_return/* limitPassedFinding */.zN)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undo : undefined)];
+	// A patch that cannot restore is no alternative.
+	return (0,plan_findings/* when */.z)(canGoBack && previous === installedRelease(situation, snapshot), {
+		kind: 'stage-cannot-pause',
+		about: (0,plan/* aboutInput */.qj)('stop-after'),
+		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
+		next: `to complete the upgrade, run without stop-after; to undo it, ${undo}`,
+		advice: { set: { 'stop-after': '' } },
+	});
+};
+const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
+const releaseFindings = (version, { minor }, isAdopted = false) => {
+	// A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
+	const advice = (release) => isAdopted
+		? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
+		: `set version to ${release}`;
+	const remedy = (better) => advice(upgrade_rules/* BEST_PATCH */.Gd[better] ?? better) +
+		(better === '3.5' && minor === '3.4'
+			? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
+			: '');
+	const about = (0,plan/* aboutInput */.qj)('version');
+	const ahead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
+	if (ahead < 0) {
+		const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
+		return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }];
+	}
+	if (ahead > 1) {
+		const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`;
+		const next = nextMinor(minor) in upgrade_rules/* BEST_PATCH */.Gd
+			? remedy(nextMinor(minor))
+			: `restore it manually with etcd ${minor}, upgrade that cluster to 3.3 or later, and take a new snapshot`;
+		return [{ kind: 'snapshot-too-old', about, problem, next }];
+	}
+	return (0,plan_findings/* when */.z)(!(0,releases_upgrade/* canBumpRevision */.qK)(version), {
+		kind: 'release-cannot-bump',
+		about,
+		problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
+		next: remedy((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
+	});
+};
+
 // EXTERNAL MODULE: ./src/plan/certificates/common-name.ts
 var common_name = __webpack_require__(77251);
 // EXTERNAL MODULE: ./src/plan/checks/empty-hosts.ts
@@ -12448,6 +12518,7 @@ const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
 
 
 
+
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
 const withRestoreTarget = (situation, { version, token }) => {
 	const [{ observed }, desired] = [situation, (0,networks/* withSourcesKept */.Xh)(situation.desired, situation.observed)];
@@ -12460,6 +12531,7 @@ const preflightFindings = (situation, snapshot, now) => {
 	const risks = (0,release_and_token/* blockNewRisks */.G6)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
 	return [
 		...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
+		...limitFindings(situation, snapshot),
 		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
 		...(desired.layouts
 			? []
@@ -12488,6 +12560,7 @@ const planRestore = (situation, proven, now) => {
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
 	const effects = clientEffects(proven.clients, situation.asked, isServing);
+	const completesUpgrade = upgradeCompletedByRestore(situation, snapshot);
 	const plan = {
 		...readyRestorePlan(situation, hosts, {
 			sha256: snapshot.sha256,
@@ -12500,6 +12573,7 @@ const planRestore = (situation, proven, now) => {
 		}),
 		summary: `restore ${snapshot.name} to ${(0,cluster_desired/* describeCluster */.K$)(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
 		...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+		...(completesUpgrade && { completesUpgrade }),
 		...(effects.length > 0 && { clientEffects: effects }),
 		notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
 		warnings: restoreWarnings(situation, proven),
@@ -12582,7 +12656,10 @@ const restoreWarnings = (situation, proven) => {
 		...(0,plan_findings/* when */.z)(!isClone && contents.members.some(({ peerUrls }) => peerUrls.length > 1), 'each restored member is listed with one peer URL, at its address in hosts: add the others with etcdctl member update'),
 		...(0,plan_findings/* when */.z)(contents.alarms.includes('NOSPACE'), 'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed'),
 		...(0,plan_findings/* when */.z)(contents.alarms.includes('CORRUPT'), 'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong'),
-		...(0,plan_findings/* when */.z)((0,cluster_version/* isDowngrade */.qk)([snapshot.release], release.version), `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`),
+		...(0,plan_findings/* when */.z)(
+		// A member of a later minor version writes the format of its cluster until the upgrade is complete.
+		(0,cluster_version/* minorOf */.Hs)(snapshot.release) === (0,cluster_version/* minorOf */.Hs)(release.version) &&
+			(0,cluster_version/* isDowngrade */.qk)([snapshot.release], release.version), `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`),
 		...(0,plan_findings/* when */.z)(!isClone && (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0 && (0,old_cluster/* oldRevision */.hz)(situation) === '', 'no old data shows the last revision: it is raised by a billion or more, but restart all clients if they may have seen a higher one'),
 		...unlinked.map(({ member }) => `${member} runs on deleted files: its data is lost when it stops, and cannot be recovered`),
 	];
@@ -12872,6 +12949,7 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 
 
 
+
 const restore_restore = async (asked) => {
 	const choose = await prepareSource(asked);
 	await (0,observation/* withCluster */.Bq)(asked, async (observe) => {
@@ -13073,4 +13151,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

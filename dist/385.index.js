@@ -1383,8 +1383,8 @@ var parse_release = __webpack_require__(88982);
 var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
+var make_plan = __webpack_require__(63161);
 // EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -2077,4 +2077,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

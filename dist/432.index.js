@@ -655,4 +655,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -20,8 +20,8 @@ var failure = __webpack_require__(1633);
 var source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
+var make_plan = __webpack_require__(63161);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -347,8 +347,8 @@ const progressGuard = () => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
+var make_plan = __webpack_require__(63161);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -739,7 +739,7 @@ const planOrFinishDeploy = async (planning, begin) => {
 /* harmony export */   lostQuorumAdvice: function() { return /* binding */ lostQuorumAdvice; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(8174);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(80730);
 /* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _plan_recovery_lost_quorum_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39679);
 /* harmony import */ var _plan_recovery_stopped_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1666);
@@ -773,4 +773,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -426,8 +426,8 @@ var blocked = __webpack_require__(81199);
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/stages/retention.ts
 var retention = __webpack_require__(51789);
-// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
-var overview = __webpack_require__(8729);
+// EXTERNAL MODULE: ./src/report/overview.ts
+var overview = __webpack_require__(24707);
 // EXTERNAL MODULE: ./src/run/ending/state-of-run.ts
 var state_of_run = __webpack_require__(32120);
 // EXTERNAL MODULE: ./src/run/lazy.ts
@@ -1789,4 +1789,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -562,8 +562,8 @@ __webpack_require__.d(__webpack_exports__, {
 var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
+var make_plan = __webpack_require__(63161);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -849,8 +849,8 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
-// EXTERNAL MODULE: ./src/plan/make-plan.ts + 24 modules
-var make_plan = __webpack_require__(80358);
+// EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
+var make_plan = __webpack_require__(63161);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
 var approval = __webpack_require__(51610);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -883,7 +883,7 @@ const otherInputs = (given) => {
 		removals: [given.removeOldDataMs, given.destroy?.removeData],
 		reboot: given.reboot?.when,
 		defrag: given.defrag,
-		stopAfter: given.stopAfter,
+		stopAfter: restore ? undefined : given.stopAfter,
 	};
 };
 
@@ -1186,7 +1186,7 @@ const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
-/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(8174);
+/* harmony import */ var _observe_observe_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(80730);
 /* harmony import */ var _observe_users_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(88512);
 /* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
@@ -1328,4 +1328,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

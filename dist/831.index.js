@@ -1695,7 +1695,8 @@ const mostCompleteList = (lists) => {
 /* harmony export */   fN: function() { return /* binding */ lowestVersion; },
 /* harmony export */   ot: function() { return /* binding */ parseVersion; },
 /* harmony export */   qh: function() { return /* binding */ formatVersion; },
-/* harmony export */   qk: function() { return /* binding */ isDowngrade; }
+/* harmony export */   qk: function() { return /* binding */ isDowngrade; },
+/* harmony export */   tJ: function() { return /* binding */ isAgreedVersion; }
 /* harmony export */ });
 /* harmony import */ var _group_by_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(47891);
 
@@ -1719,6 +1720,7 @@ const compareMinors = (a, b) => {
 	const [left, right] = [a, b].map((text) => parseVersion(text) ?? { major: 0, minor: 0 });
 	return left.major - right.major || left.minor - right.minor;
 };
+const isAgreedVersion = (clusterVersion) => compareMinors(clusterVersion, '3.0.0') > 0;
 const minorIfBelow = (version, release) => version !== '' && compareMinors(version, release) < 0 ? minorOf(version) : undefined;
 const describeMixedVersions = (members) => {
 	const groups = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(members.filter(({ version }) => version !== ''), ({ version }) => version).map((group) => `${group.map(({ member }) => member).join(', ')} ${group.length === 1 ? 'runs' : 'run'} ${group[0].version}`);
@@ -2558,7 +2560,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { asksFor, about } = commandLine;
 	if (asksFor === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(18), __webpack_require__.e(67), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(about || undefined);
 	}
 	else if (asksFor === 'etcdctl') {
@@ -2566,7 +2568,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (asksFor === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(369), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(18), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		process.exitCode = await init(commandLine, (read) => findRoute(read, process.env));
 	}
@@ -5348,10 +5350,10 @@ const judgeMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
 		return refuseUpgrade(v2.refusal, v2.next);
 	return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] };
 };
-const pointOfNoReturn = (to) => {
+const pointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
 	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .HOPS */ .Jq.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
 	const exception = from === '3.4' ? '' : ' except with allow-downgrade';
-	return `once the last member runs ${to}, none can downgrade to ${from}${exception}`;
+	return `${moment}, none can downgrade to ${from}${exception}`;
 };
 const minorUpgradeNotes = (hop, to, old, { authentication }) => {
 	const log = (0,_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .oldLogObstacle */ .dU)(hop, to)?.warning;
@@ -6671,8 +6673,10 @@ const parseConfState = (value) => {
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(98898);
 /* harmony import */ var _byte_order_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42801);
 /* harmony import */ var _database_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56555);
+
 
 
 
@@ -6743,7 +6747,11 @@ const snapshotFileProblem = ({ head, size, digestMatches, pages }, allowUnhashed
 		? undefined
 		: damaged('it is a database of another program, or damaged');
 };
-const minorOfDatabase = (pages) => /^\d{1,3}\.\d{1,3}/.exec((0,_database_js__WEBPACK_IMPORTED_MODULE_2__/* .readDatabase */ .SY)(pages)('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? '';
+const minorOfDatabase = (pages) => {
+	const stored = (0,_database_js__WEBPACK_IMPORTED_MODULE_2__/* .readDatabase */ .SY)(pages)('cluster')?.get('clusterVersion')?.toString() ?? '';
+	const [minor = ''] = /^\d{1,3}\.\d{1,3}/.exec(stored) ?? [];
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_3__/* .isAgreedVersion */ .tJ)(`${minor}.0`) ? minor : '';
+};
 const LEAF = 2;
 const MAX_KEPT_PAGES = 2000;
 const listsBuckets = (page, order) => order.u16(page, 8) === LEAF && order.u32(page, 16) === 1;
@@ -19282,7 +19290,9 @@ const readOperationSpecificInputs = (form, asked, members = []) => {
 	const allowV2Loss = form.ask('allow-v2-loss', parse/* parseBoolean */.yG);
 	const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parse/* parseBoolean */.yG);
 	const allowDowngrade = operation === 'deploy' && form.ask('allow-downgrade', parse/* parseBoolean */.yG);
-	const stopAfter = operation === 'deploy' ? form.askOr('stop-after', parse/* parseStopAfter */.oc, undefined) : undefined;
+	const stopAfter = operation === 'deploy' || operation === 'restore'
+		? form.askOr('stop-after', parse/* parseStopAfter */.oc, undefined)
+		: undefined;
 	const removeOldDataMs = operation === 'backup' && form.askOr('remove-old-data', (0,parse/* durationUpTo */.TH)(10 * YEAR_MS, '30d'), undefined);
 	return {
 		...(allowV2Loss && { allowV2Loss }),
@@ -26498,7 +26508,8 @@ const subjectName = (about) => {
 };
 const nameOfRow = ({ id, name, peerUrls }) => name === '' ? `${id} (${peerUrls.join(', ')}, never started)` : `${name} (${id})`;
 const PLAN_KINDS = (/* unused pure expression or super */ null && (['none', 'bootstrap', 'change', 'blocked']));
-const bringsMembersBack = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'verify').length === 0 &&
+const bringsMembersBack = ({ stages, rollout }) => rollout === undefined &&
+	(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'verify').length === 0 &&
 	(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersInNewLayout */ .XL)(stages).length === 0 &&
 	(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'start', 'certificates', 'tools', 'roll').length > 0 &&
 	!stages.every(renewsServingMembers);
@@ -26612,6 +26623,148 @@ const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member
 const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ member, host, version }) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value = '', source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isDropped */ .h0)(version, { name, value }) &&
 	!(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isDropped */ .h0)(release.version, { name, value }) &&
 	(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .translateFlag */ .bE)(version, { name, value }) === undefined, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`))));
+
+
+/***/ }),
+
+/***/ 66128:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Ft: function() { return /* binding */ describeCompletedUpgrade; },
+/* harmony export */   U7: function() { return /* binding */ oldestAcceptedMinor; },
+/* harmony export */   df: function() { return /* binding */ completedUpgrades; },
+/* harmony export */   lU: function() { return /* binding */ isLimited; },
+/* harmony export */   np: function() { return /* binding */ upgradeCompletedBy; },
+/* harmony export */   xU: function() { return /* binding */ describeEffect; },
+/* harmony export */   zN: function() { return /* binding */ limitPassedFinding; }
+/* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77559);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74593);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80572);
+/*
+ * etcd raises the cluster version as soon as every listed member answers with the newer minor version
+ * (server/etcdserver/version/monitor.go), and then rejects the older one. So restarting, replacing or
+ * removing the last old member all complete an upgrade. This file finds that point in any plan, by comparing
+ * the members' versions before and after each stage.
+ */
+
+
+
+
+
+
+
+
+const memberVersions = (desired, { hosts, cluster, clusterVersion }) => {
+	const names = cluster?.members.flatMap((row) => {
+		const holder = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member;
+		// A member that has never started is no sign of an older version.
+		if (holder === undefined && row.name === '' && clusterVersion === undefined)
+			return [];
+		const asked = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ peerUrl }) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .hasPeerAddress */ .l0)(row, peerUrl));
+		return holder ?? asked?.name ?? (row.name || row.id);
+	}) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])];
+	const versions = new Map(hosts.map((host) => [host.member, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster)]));
+	return new Map(names.map((name) => [name, versions.get(name) ?? '']));
+};
+const oldestAcceptedMinor = (desired, observed) => {
+	const { statuses = [] } = observed.cluster ?? {};
+	const versions = [...memberVersions(desired, observed).values()];
+	const serving = statuses.map(({ version }) => version);
+	const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)];
+	const clusterVersion = reported.find(_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isAgreedVersion */ .tJ);
+	// Once all members answer, the cluster version follows them within seconds.
+	if (clusterVersion !== undefined && serving.length < versions.length)
+		return { minor: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([clusterVersion, ...serving])) };
+	const minor = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)(versions));
+	const isMixed = versions.some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(version, `${minor}.0`) > 0);
+	const previous = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_0__/* .HOPS */ .Jq.find(({ to }) => to === minor)?.from;
+	return versions.includes('') && !isMixed && previous ? { minor: previous, isAssumed: true } : { minor };
+};
+const versionsAfter = (before, stage, { target, rollout }, observed) => {
+	const names = stage.items.map(({ member }) => member);
+	const { version, kept } = target.release;
+	const setting = (members, versionOf) => new Map([...before, ...members.map((name) => [name, versionOf(name)])]);
+	const { kind } = stage;
+	if (kind === 'take-out' || kind === 'remove')
+		return new Map([...before].filter(([name]) => !names.includes(name)));
+	if (kind === 'force')
+		return new Map([...before].filter(([name]) => names.includes(name)));
+	if (kind === 'join')
+		return setting(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, { name }), version));
+	if (kind === 'roll' && version !== '' && !kept)
+		return setting(names.filter((name) => !rollout?.remaining.includes(name)), () => version);
+	return STARTS.includes(kind) ? before : undefined;
+};
+const STARTS = ['roll', 'start', 'restart', 'reboot', 'relocate'];
+const upgradeCompletedBy = (step, observed) => {
+	// An enabled downgrade lowers the cluster version of an upgrade that was complete, and can be repeated.
+	if ((0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngradeEnabled */ .tc)(observed) && step.upgrade?.minor !== true)
+		return undefined;
+	const { minor: from, ...certainty } = oldestAcceptedMinor(step.target, observed);
+	const before = memberVersions(step.target, observed);
+	let versions = before;
+	// A replacement removes the old member first, so even a state between two stages counts.
+	for (const stage of step.stages) {
+		const after = versionsAfter(versions, stage, step, observed);
+		if (after === undefined)
+			continue;
+		versions = after;
+		const to = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)([...after.values()].map((version) => version || `${from}.0`));
+		if (from === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(to, `${from}.0`) <= 0)
+			continue;
+		const isOld = (name) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(before.get(name) ?? '', to) < 0;
+		const removed = [...before.keys()].filter((name) => !after.has(name)).sort();
+		return { from, to, removed: removed.some(isOld) ? removed.filter(isOld) : removed, ...certainty };
+	}
+	return undefined;
+};
+const describeUncertainty = ({ isAssumed }) => isAssumed ? ' (unless it is complete already: the cluster version could not be read)' : '';
+const describeEffect = (upgrade) => `leaves no member on ${upgrade.from} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(upgrade.to)}${describeUncertainty(upgrade)}`;
+const describeCompletedUpgrade = (upgrade) => {
+	const { removed, to } = upgrade;
+	return removed.length === 0
+		? (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .pointOfNoReturn */ .bB)(to)
+		: `removing ${removed.join(', ')} completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}${describeUncertainty(upgrade)}: ${(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_1__/* .pointOfNoReturn */ .bB)(to, 'after that')}`;
+};
+const completedUpgrades = (steps) => steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? []);
+const isLimited = ({ stopAfter = Infinity, members }, { cluster }) => stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0);
+const limitPassedFinding = (upgrade, asked, undo) => {
+	const { from, to, removed } = upgrade;
+	if ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(asked, to) > 0 && removed.length === 0) {
+		return {
+			kind: 'stage-crosses-minor',
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('stop-after'),
+			problem: `limits only the last rolling restart, but all members would first go from ${from} to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}, which setting the old version does not undo`,
+			next: `stage each minor version separately, starting with version ${to}`,
+			advice: { set: { version: to } },
+		};
+	}
+	const effect = describeEffect(upgrade);
+	const remedy = {
+		next: `to complete the upgrade, run without stop-after${undo ? `; to undo it, ${undo}` : ''}`,
+		advice: { set: { 'stop-after': '' } },
+	};
+	return removed.length > 0
+		? {
+			kind: 'stage-removes-old-member',
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...removed),
+			problem: `would be removed, which ${effect}`,
+			...remedy,
+		}
+		: {
+			kind: 'stage-crosses-minor',
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutInput */ .qj)('stop-after'),
+			problem: `is set, but this run ${effect}`,
+			...remedy,
+		};
+};
 
 
 /***/ }),
@@ -27931,6 +28084,9 @@ const lateSaveSnapshots = {
 		const { cluster } = observed;
 		if (membership === undefined || cluster === undefined || !changesList(membership))
 			return [];
+		// Between the stages of an upgrade to 3.7, the members run different minor versions.
+		if (cluster.statuses?.some((status) => !(0,raft_snapshots/* canLoseMembers */.Jf)(status.version)))
+			return [];
 		const joining = membership.joining.map(({ member }) => member.name);
 		return desired.members
 			.filter(({ name, peerUrl }) => joining.includes(name) || (0,member_list/* listedAt */.PL)(cluster, peerUrl))
@@ -28921,6 +29077,7 @@ const hasAfterHook = ({ roll }) => roll.afterMember !== '';
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   RI: function() { return /* binding */ servedVersions; },
 /* harmony export */   aw: function() { return /* binding */ servedVersion; },
+/* harmony export */   er: function() { return /* binding */ versionAtJoin; },
 /* harmony export */   nU: function() { return /* binding */ installedVersion; },
 /* harmony export */   tc: function() { return /* binding */ isDowngradeEnabled; }
 /* harmony export */ });
@@ -28935,6 +29092,7 @@ const installedVersion = ({ binaries, process }) => {
 	const { sha256 = '', version = '' } = binaries.etcd ?? {};
 	return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : '';
 };
+const versionAtJoin = (host, release) => (host.adopted && host.binaries.etcd?.version) || release;
 
 
 /***/ }),
@@ -30129,8 +30287,8 @@ const accessChangeClauses = (stages) => {
 
 // EXTERNAL MODULE: ./src/report/diagnosis.ts
 var diagnosis = __webpack_require__(12471);
-// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
-var overview = __webpack_require__(8729);
+// EXTERNAL MODULE: ./src/report/overview.ts
+var overview = __webpack_require__(24707);
 // EXTERNAL MODULE: ./src/report/snapshots.ts
 var snapshots = __webpack_require__(59171);
 // EXTERNAL MODULE: ./src/report/steps.ts
@@ -30653,49 +30811,24 @@ const endpointFields = (health) => ({
 
 /***/ }),
 
-/***/ 8729:
+/***/ 24707:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-
-// EXPORTS
-__webpack_require__.d(__webpack_exports__, {
-  u8: function() { return /* binding */ effectsOnClients; },
-  _j: function() { return /* binding */ irreversibleChanges; },
-  TP: function() { return /* binding */ planOverview; },
-  uu: function() { return /* binding */ stepsToShow; }
-});
-
-// EXTERNAL MODULE: ./src/cluster/group-by.ts
-var group_by = __webpack_require__(47891);
-// EXTERNAL MODULE: ./src/cluster/version.ts
-var cluster_version = __webpack_require__(98898);
-// EXTERNAL MODULE: ./src/plan/findings.ts
-var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/plan/plan.ts
-var plan_plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
-var releases_upgrade = __webpack_require__(74593);
-// EXTERNAL MODULE: ./src/plan/stage.ts
-var stage = __webpack_require__(74445);
-;// CONCATENATED MODULE: ./src/plan/release/point-of-no-return.ts
-
-
-
-const completedMinorUpgrades = (steps) => steps.flatMap(({ upgrade, stages }) => {
-	if (upgrade?.minor !== true)
-		return [];
-	const [minor, restarted] = [(0,cluster_version/* minorOf */.Hs)(upgrade.to), (0,stage/* membersIn */.Jp)(stages, 'roll')];
-	const isComplete = upgrade.from.every(({ member, version }) => restarted.includes(member) || (0,cluster_version/* minorOf */.Hs)(version) === minor);
-	return isComplete ? [{ minor, consequence: (0,releases_upgrade/* pointOfNoReturn */.bB)(upgrade.to) }] : [];
-});
-
-// EXTERNAL MODULE: ./src/text.ts
-var src_text = __webpack_require__(48992);
-// EXTERNAL MODULE: ./src/time/format.ts
-var format = __webpack_require__(56622);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var steps = __webpack_require__(70021);
-;// CONCATENATED MODULE: ./src/report/overview.ts
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   TP: function() { return /* binding */ planOverview; },
+/* harmony export */   _j: function() { return /* binding */ irreversibleChanges; },
+/* harmony export */   u8: function() { return /* binding */ effectsOnClients; },
+/* harmony export */   uu: function() { return /* binding */ stepsToShow; }
+/* harmony export */ });
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+/* harmony import */ var _plan_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
+/* harmony import */ var _plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66128);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+/* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70021);
 
 
 
@@ -30710,15 +30843,15 @@ const planOverview = (plan, gates) => [
 	...unfinishedTurns(plan),
 	...stagedRollout(plan),
 	...answer('Cannot be undone', irreversibleChanges(plan)),
-	...(plan.steps === undefined ? (0,steps/* describeImpact */.an)(plan) : impactOfAllSteps(plan)),
+	...(plan.steps === undefined ? (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .describeImpact */ .an)(plan) : impactOfAllSteps(plan)),
 	...(gates === undefined ? [] : [...gatesInForce(plan, gates), ...answer('On failure', onFailure(plan))]),
 	...answer('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
 ];
-const effectsOnClients = (plan) => (0,steps/* mergeSentences */.r2)([
-	...(0,findings/* when */.z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'), 'each restart closes the connections to that member'),
-	...[plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
+const effectsOnClients = (plan) => (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .mergeSentences */ .r2)([
+	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'), 'each restart closes the connections to that member'),
+	...[plan, ...(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
 ]);
-const stepsToShow = (plan) => (0,plan_plan/* stepsIn */.FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
+const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
 	const shown = [
 		...irreversibleChanges(plan),
 		...steps.slice(0, index).flatMap((other) => other.notes ?? []),
@@ -30726,9 +30859,9 @@ const stepsToShow = (plan) => (0,plan_plan/* stepsIn */.FZ)(plan).map(({ notes =
 	return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(note)) };
 });
 const answer = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
-const hasStage = (plan, ...kinds) => (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), ...kinds).length > 0;
+const hasStage = (plan, ...kinds) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), ...kinds).length > 0;
 const versions = (plan) => {
-	const upgrades = (0,plan_plan/* stepsIn */.FZ)(plan).flatMap(({ upgrade }) => upgrade ?? []);
+	const upgrades = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ upgrade }) => upgrade ?? []);
 	const [first] = upgrades;
 	if (first === undefined)
 		return [];
@@ -30738,7 +30871,7 @@ const versions = (plan) => {
 	const names = done.map(({ member }) => member).join(', ');
 	return [
 		{ about: 'Version', text: path.join(' -> ') },
-		...(0,findings/* when */.z)(done.length > 0, {
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(done.length > 0, {
 			about: `Already on ${first.to}`,
 			text: `${names} (${done.length} of ${first.from.length} members)`,
 		}),
@@ -30747,25 +30880,25 @@ const versions = (plan) => {
 const unfinishedTurns = ({ stages }) => answer('Unfinished from an earlier run', stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])));
 const stagedRollout = (plan) => {
 	const { remaining = [] } = plan;
-	const { upgrade } = (0,plan_plan/* stepsIn */.FZ)(plan).find(({ rollout }) => rollout !== undefined) ?? {};
-	const previous = upgrade?.minor ? (0,cluster_version/* lowestVersion */.fN)(upgrade.from.map(({ version }) => version)) : '';
+	const { upgrade } = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).find(({ rollout }) => rollout !== undefined) ?? {};
+	const previous = upgrade?.minor ? (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)(upgrade.from.map(({ version }) => version)) : '';
 	return [
-		...(0,findings/* when */.z)(remaining.length > 0, { about: 'Left for a later run (stop-after)', text: remaining.join(', ') }),
-		...(0,findings/* when */.z)(previous !== '', { about: 'To undo', text: `deploy version ${previous} without stop-after` }),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(remaining.length > 0, { about: 'Left for a later run (stop-after)', text: remaining.join(', ') }),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(previous !== '', { about: 'To undo', text: `deploy version ${previous} without stop-after` }),
 	];
 };
 const irreversibleChanges = (plan) => {
-	const lines = (0,plan_plan/* stepsIn */.FZ)(plan).flatMap(({ stages }) => (0,steps/* stageLines */.io)(stages));
+	const lines = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ stages }) => (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .stageLines */ .io)(stages));
 	const deletions = lines.filter(({ weight }) => weight === 'deletion').length;
 	return [
-		...completedMinorUpgrades((0,plan_plan/* stepsIn */.FZ)(plan)).map(({ consequence }) => consequence),
+		...(0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).map(_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .describeCompletedUpgrade */ .Ft),
 		...lines.filter(({ weight }) => weight === 'irreversible').map(({ title }) => title),
-		...(0,findings/* when */.z)(deletions > 0, `${(0,src_text/* count */.U9)(deletions, 'deletion')} of older snapshots or data`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(deletions > 0, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(deletions, 'deletion')} of older snapshots or data`),
 	];
 };
 const impactOfAllSteps = (plan) => {
-	const steps = (0,plan_plan/* stepsIn */.FZ)(plan);
-	const restarts = (0,group_by/* groupBy */.$)((0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
+	const steps = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan);
+	const restarts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_8__/* .groupBy */ .$)((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
 	return [
 		{ about: `Restarts in all ${steps.length} steps`, text: restarts.join(', ') || 'none' },
 		...answer('Quorum', steps.flatMap(({ quorum }) => quorum?.note ?? [])),
@@ -30781,27 +30914,27 @@ const gatesInForce = (plan, { roll, health }) => {
 		? 'no max-write-gap'
 		: `a write gap above ${formatLimit(maxWriteGapMs)} stops the run (max-write-gap)`;
 	const hooks = [
-		...(0,findings/* when */.z)(roll.beforeMember !== '', 'before-member'),
-		...(0,findings/* when */.z)(roll.afterMember !== '', 'after-member'),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.beforeMember !== '', 'before-member'),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.afterMember !== '', 'after-member'),
 	];
 	const clauses = [
-		...(0,findings/* when */.z)(hasStage(plan, ...SOAKED, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`),
-		...(0,findings/* when */.z)(hasStage(plan, ...HOOKED), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...SOAKED, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...HOOKED), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
 	];
 	// The job that applies the plan may have other values.
 	return answer('Gates (not in the digest)', clauses);
 };
-const formatLimit = (ms) => (0,format/* formatDuration */.a3)(ms).replace('.0 s', ' s').replace('min 0 s', 'min');
+const formatLimit = (ms) => (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(ms).replace('.0 s', ' s').replace('min 0 s', 'min');
 const onFailure = (plan) => {
 	if (!hasStage(plan, ...SOAKED, ...RENEWALS, 'relocate', 'remove'))
 		return [];
-	const minors = completedMinorUpgrades((0,plan_plan/* stepsIn */.FZ)(plan)).map(({ minor }) => minor);
+	const minors = (0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).flatMap(({ to, removed }) => (0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(removed.length === 0, (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)));
 	const exception = minors.length === 0 ? '' : `, except the last one to reach ${minors.join(' or ')} once it has served`;
 	return [
 		'the run stops before the next member',
-		...(0,findings/* when */.z)(hasStage(plan, 'roll', ...RENEWALS), `a member that does not become healthy is rolled back${exception}`),
-		...(0,findings/* when */.z)(hasStage(plan, 'relocate'), 'a member that does not start with its moved data is rolled back'),
-		...(0,findings/* when */.z)(hasStage(plan, 'restart', 'reboot'), 'nothing is rolled back'),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', ...RENEWALS), `a member that does not become healthy is rolled back${exception}`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'relocate'), 'a member that does not start with its moved data is rolled back'),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'restart', 'reboot'), 'nothing is rolled back'),
 	];
 };
 const describeOpenEnd = (reason) => `other changes are planned after that, because ${reason}; with expect-plan, the run stops before them`;
@@ -31993,8 +32126,8 @@ const MEMBER_CHANGES = [
 
 // EXTERNAL MODULE: ./src/plan/findings.ts
 var findings = __webpack_require__(77913);
-// EXTERNAL MODULE: ./src/report/overview.ts + 1 modules
-var overview = __webpack_require__(8729);
+// EXTERNAL MODULE: ./src/report/overview.ts
+var overview = __webpack_require__(24707);
 ;// CONCATENATED MODULE: ./src/report/summary/plan.ts
 
 
@@ -34684,7 +34817,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(18), __webpack_require__.e(67), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -34697,7 +34830,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into files of their own, which neither a health check nor a deploy with
 // nothing to change loads. The deploy loop calls this loader, so it cannot share a file with the loop's own.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 99978));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(18), __webpack_require__.e(67), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22550));
 
 
 /***/ }),
@@ -35243,7 +35376,7 @@ const withLostQuorumAdvice = async (run, sites, judge) => {
 		// The advice needs the members' data, which is not read at found places.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(369), __webpack_require__.e(67), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(18), __webpack_require__.e(67), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -41311,4 +41444,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

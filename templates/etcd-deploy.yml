@@ -295,7 +295,8 @@ spec:
     stop-after:
       description: "Rolls a change out in stages: a number of members, or `all-but-one`. `deploy` succeeds once that many
         members have the requested version and settings, and restarts no others. The number is a total, so repeating a
-        run changes nothing, and a lower number undoes nothing. By default, all members are changed."
+        run changes nothing, and a lower number undoes nothing. A `deploy` or `restore` that would complete a minor
+        upgrade in spite of the limit is refused. By default, all members are changed."
       default: ""
     max-write-gap:
       description: Stops a rolling restart before the next member if writes were interrupted for longer than this, for example

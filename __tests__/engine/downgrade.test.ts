@@ -30,4 +30,9 @@ describe('the check before a member is downgraded to 3.5', () => {
     expect(whyCannotGoBack(view, '3.5.33')).toEqual(why && expect.stringContaining(why))
     expect([whyCannotGoBack(view, '3.6.14'), whyCannotGoBack(view, '')]).toEqual([undefined, undefined])
   })
+
+  it('passes if a lost member is still listed, which keeps the cluster version from rising', () => {
+    const all = viewOf(['a', 'b', 'c'].map((name) => memberOf(name, { status: statusOf(name, LOWERED) })))
+    expect(whyCannotGoBack({ ...all, members: all.members.slice(0, 2) }, '3.5.33')).toBeUndefined()
+  })
 })

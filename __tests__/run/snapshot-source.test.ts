@@ -139,6 +139,13 @@ describe('a snapshot file on the runner that is given to a restore', async () =>
     await expect(prepare(folder)).rejects.toThrow('it is a directory with 2 entries')
   })
 
+  it('has no minor version if its cluster was still at 3.0', async () => {
+    const early = PADDED.toString('latin1').replaceAll('clusterVersion3.5.0', 'clusterVersion3.0.0')
+    const path = store('db', Buffer.from(early, 'latin1'))
+    const choose = await prepare(path, { 'allow-unhashed-snapshot': 'true' })
+    expect((await choose([], { clusterId: '' })).snapshot.minor).toBe('')
+  })
+
   it('is accepted without a digest if that is allowed, with a warning', async () => {
     const choose = await prepare(store('db', PADDED), { 'allow-unhashed-snapshot': 'true' })
     expect((await choose([], { clusterId: '' })).snapshot).toMatchObject({ hasHash: false, minor: '3.5' })

@@ -13,7 +13,7 @@ import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf } from '../plan/state/hosts.js'
 import { listedAt } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
-import { servedVersion } from '../plan/state/versions.js'
+import { servedVersion, versionAtJoin } from '../plan/state/versions.js'
 import { fullDatabases } from '../plan/warnings/risks.js'
 import type { ApplyContext } from './context.js'
 
@@ -33,6 +33,11 @@ const versionAfter = ({ desired: { release }, observed, plan }: TaskInput, membe
   release.kept || isHeldBack(plan, member.name)
     ? servedVersion(hostOf(observed, member), observed.cluster)
     : release.version
+
+const listedOutside = (members: readonly Member[], { cluster }: Observed): readonly string[] =>
+  (cluster?.members ?? [])
+    .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || hasPeerUrl(row, peerUrl)))
+    .map(({ id }) => id)
 
 /** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
 export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
@@ -65,6 +70,8 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
         upgradedProcessField(observed, member.name, plan)),
     })),
     upgradesFrom,
+    // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
+    ...(plan.rollout && { leftOut: listedOutside(desired.members, observed) }),
     clusterId: cluster?.clusterId ?? '',
     full: fullDatabases(observed),
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
@@ -115,9 +122,7 @@ export const renewalTask = (
     }
   }),
   act: 'renew',
-  leftOut: (observed.cluster?.members ?? [])
-    .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || hasPeerUrl(row, peerUrl)))
-    .map(({ id }) => id),
+  leftOut: listedOutside(members, observed),
   clusterId: observed.cluster?.clusterId ?? '',
   full: fullDatabases(observed),
   minorUpgrade: false,
@@ -171,7 +176,7 @@ export const memberTask = (
         name: member.name,
         ...how,
         votes: act !== 'join' && isVoter(observed, member),
-        version: act === 'join' ? version : kept,
+        version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : kept,
         roll: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
         ...(act === 'join' ? {} : outdatedListField(observed, member.name)),

@@ -144,6 +144,8 @@ export interface Observed {
   readonly hosts: readonly HostObserved[]
   readonly links: readonly PeerLink[]
   readonly cluster: ClusterObserved | undefined
+  /** etcd's cluster version, X.Y.0; read only while a member does not answer, and absent if unknown. */
+  readonly clusterVersion?: string
   /** Members whose service is active but whose etcd did not answer, with the reason; absent if none. */
   readonly silent?: readonly SilentMember[]
   /** Certificates that lack the role root; absent if none does, or authentication is off. */

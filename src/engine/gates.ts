@@ -343,7 +343,7 @@ const judgeClusterVersion = (view: ClusterView, { task, done }: ClusterRequireme
  * downgrade is enabled or some member holds it down. The flag alone says nothing, because a leader on 3.5
  * ends a downgrade while others still run 3.6 (server/etcdserver/cluster_util.go, isMatchedVersions).
  */
-export const whyCannotGoBack = ({ members }: ClusterView, target: string): string | undefined => {
+export const whyCannotGoBack = ({ members, listed }: ClusterView, target: string): string | undefined => {
   const ahead = members.flatMap(({ name, status }) =>
     target !== '' && status?.storageVersion && compareMinors(status.version, target) > 0
       ? [{ name, ...status }]
@@ -351,7 +351,8 @@ export const whyCannotGoBack = ({ members }: ClusterView, target: string): strin
   )
   const unready = ahead.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
   if (unready) return `the data of ${unready.name} has the format of ${minorOf(unready.storageVersion)}`
-  return ahead.length === members.length && ahead.every(({ downgradeTo }) => downgradeTo === undefined)
+  return ahead.length === (listed ?? members).length &&
+    ahead.every(({ downgradeTo }) => downgradeTo === undefined)
     ? 'no downgrade is enabled any more, so the cluster version is about to rise'
     : undefined
 }

@@ -186,7 +186,10 @@ export const readOperationSpecificInputs = (
   const allowV2Loss = form.ask('allow-v2-loss', parseBoolean)
   const cancelRestore = operation === 'deploy' && form.ask('cancel-restore', parseBoolean)
   const allowDowngrade = operation === 'deploy' && form.ask('allow-downgrade', parseBoolean)
-  const stopAfter = operation === 'deploy' ? form.askOr('stop-after', parseStopAfter, undefined) : undefined
+  const stopAfter =
+    operation === 'deploy' || operation === 'restore'
+      ? form.askOr('stop-after', parseStopAfter, undefined)
+      : undefined
   const removeOldDataMs =
     operation === 'backup' && form.askOr('remove-old-data', durationUpTo(10 * YEAR_MS, '30d'), undefined)
   return {

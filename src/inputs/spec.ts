@@ -141,7 +141,7 @@ export const INPUTS = {
   },
   'allow-downgrade': { type: 'boolean', usedBy: ['deploy'], file: false, warnIfUnused: true },
   soak: { type: 'duration', usedBy: ROLLING, file: true, featured: ['defrag', 'restart', 'reboot'] },
-  'stop-after': { type: 'text', usedBy: ['deploy'], file: true },
+  'stop-after': { type: 'text', usedBy: ['deploy', 'restore'], file: true },
   'max-write-gap': { type: 'duration', usedBy: ROLLING, file: true },
   canary: { type: 'boolean', usedBy: ROLLING, file: true },
   'before-member': { type: 'command', usedBy: [...ROLLING, 'restore'], file: true, freeText: true },

@@ -14,6 +14,7 @@ import {
 } from '../etcd/api/transactions.js'
 import { parseSnapshotStatus } from '../etcd/storage/data.js'
 import { authenticationInDatabase, knownMembers, readDatabase } from '../etcd/storage/database.js'
+import { minorOfDatabase } from '../etcd/storage/snapshot-file.js'
 import { Failure } from '../failure.js'
 import { commandAt, passwordLine } from '../host/as-member.js'
 import { describeHost } from '../host/refusal.js'
@@ -175,7 +176,7 @@ export const examineSnapshotEtcd = async (
     hash,
     sizeBytes: dbSize,
     sizeInUseBytes: dbSizeInUse,
-    release: /^\d{1,3}\.\d{1,3}/.exec(bucket('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? '',
+    release: minorOfDatabase(pages),
     alarms: ['NOSPACE', 'CORRUPT'].filter((alarm) => errors.some((error) => error.includes(alarm))),
     access: authenticationInDatabase(pages) ?? { isOn: false, users: undefined, roles: undefined },
     leases: leases.size,

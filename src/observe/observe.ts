@@ -32,6 +32,7 @@ import {
   type RecentReads,
   resultsAfterElection,
 } from './cluster.js'
+import { observeClusterVersion } from './cluster-version.js'
 import { hasLayout, withAdoptedFacts, withDiscoveredFacts, withRecordedChanges } from './discovered.js'
 import {
   mayBePartitioned,
@@ -299,6 +300,7 @@ const completeObservation = async (
   const peers = await withoutDeadPeers(hosts, cluster, counted)
   const v2Keys = await listing
   const offlineData = await observeOfflineData(hosts, reported)
+  const clusterVersion = await observeClusterVersion(hosts, reported, await metrics)
   const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejected(hosts) : []
   return {
     hosts: hosts.map(({ host }, index) => ({
@@ -311,6 +313,7 @@ const completeObservation = async (
     })),
     links,
     cluster,
+    ...(clusterVersion && { clusterVersion }),
     ...(silent.length > 0 ? { silent } : {}),
     ...(refused.length > 0 ? { refused } : {}),
     ...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true as const }),

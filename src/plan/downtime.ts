@@ -8,6 +8,8 @@ import { aboutMembers, type Finding } from './plan.js'
 interface Outage {
   readonly members: readonly string[]
   readonly voters: number
+  /** The voters that are up; absent: all. */
+  readonly up?: number
   /** What happens to each, such as "must be restarted". */
   readonly cause: string
   readonly effect?: string
@@ -16,12 +18,12 @@ interface Outage {
 /** Refuses an outage that costs the cluster its quorum, unless `allow-downtime` is set. */
 export const downtimeFindings = (
   { allowDowntime }: Pick<Desired['roll'], 'allowDowntime'>,
-  { members, voters, cause, effect = 'stops writes' }: Outage,
+  { members, voters, up = voters, cause, effect = 'stops writes' }: Outage,
 ): readonly Finding[] =>
-  when(members.length > 0 && faultTolerance(voters) === 0 && !allowDowntime, {
+  when(members.length > 0 && faultTolerance(voters) <= voters - up && !allowDowntime, {
     kind: 'downtime-not-allowed',
     about: aboutMembers(...members),
-    problem: `${cause}, and with ${count(voters, 'voter')} that ${effect}`,
+    problem: `${cause}, and with ${up < voters ? `${up} of ${voters} voters up` : count(voters, 'voter')} that ${effect}`,
     next: 'set allow-downtime to true if that is acceptable',
     advice: { set: { 'allow-downtime': 'true' } },
   })

@@ -16,6 +16,7 @@ import { refusalByGuards } from './guards/guards.js'
 import { withUnfinishedRestore } from './guards/unfinished-restore.js'
 import { membersWithOutdatedList } from './members/outdated-list.js'
 import { planNextStep } from './phases.js'
+import { refuseCompletionWithLimit } from './phases/point-of-no-return.js'
 import {
   type BlockedPlan,
   bringsMembersBack,
@@ -95,7 +96,8 @@ const PASSES: readonly Pass[] = [
   ifReady((plan, asked, observed, { target, options }) =>
     planToTheEnd(asked, { plan, target, observed }, options),
   ),
-  // Any step may create a cluster or remove a member, so this needs all of them.
+  // Any step may complete an upgrade, create a cluster or remove a member, so these need all of them.
+  ifReady(refuseCompletionWithLimit),
   blockEmptyHosts,
   // Advice for adopted members comes last, because it completes the findings and warnings of every step.
   (plan, _, observed) => withHiddenEdits(plan, observed),
@@ -114,7 +116,7 @@ type Steps = readonly [PlannedStep, ...PlannedStep[]]
 /**
  * Plans further steps from forecasts, and returns the plan of the whole run. It stops when nothing is left,
  * no forecast is possible, or a step repeats. A refused step refuses the whole run, but is only a warning
- * after a repair.
+ * after a repair, unless an upgrade would be completed before it.
  */
 const planToTheEnd = (inputs: Desired, first: PlannedStep, options: PlanOptions): Plan => {
   const steps: [PlannedStep, ...PlannedStep[]] = [first]
@@ -132,7 +134,7 @@ const planToTheEnd = (inputs: Desired, first: PlannedStep, options: PlanOptions)
     asked = inputsAfterTlsStep(asked, target, forecast)
     const next = planNextStep(asked, forecast, options)
     if (next.plan.kind === 'blocked') {
-      return steps.some(isRepair)
+      return steps.some(isRepair) && !steps.some(({ plan }) => plan.completesUpgrade)
         ? withExpectedRefusal(joinSteps(steps), next.plan)
         : refusalOfLaterStep(next.plan, steps)
     }

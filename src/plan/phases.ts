@@ -8,6 +8,7 @@ import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
 import { planOtherOperation } from './phases/other-operations.js'
 import { planPhase, type Phase, runState } from './phases/phase.js'
+import { withPointOfNoReturn } from './phases/point-of-no-return.js'
 import * as repairs from './phases/repairs.js'
 import * as roll from './phases/roll.js'
 import type { PlanOptions } from './plan.js'
@@ -54,9 +55,11 @@ const PHASES: readonly Phase[] = [
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanFor => {
   const asked = withSourcesKept(withoutIneffectiveLimit(inputs), observed)
-  const step =
-    planOtherOperation(asked, observed, options.now) ??
-    withCrashesChecked(planDeployStep(asked, observed, options), observed)
+  const marked = (step: PlanFor): PlanFor => withPointOfNoReturn(step, asked, observed, options.now)
+  const other = planOtherOperation(asked, observed, options.now)
+  const step = other
+    ? marked(other)
+    : withCrashesChecked(marked(planDeployStep(asked, observed, options)), observed)
   return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
 }
 

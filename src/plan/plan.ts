@@ -139,7 +139,9 @@ export interface StepPlan<S = Stage> {
   readonly quorum?: QuorumPlan | undefined
   /** Absent if no version changes. */
   readonly upgrade?: UpgradePlan | undefined
-  /** Absent unless `stop-after` holds members back in this step, which then never completes an upgrade. */
+  /** Absent unless the step passes the point of no return of a minor upgrade. */
+  readonly completesUpgrade?: CompletedUpgrade
+  /** Absent unless members are held back in this step, which then never completes an upgrade. */
   readonly rollout?: Rollout | undefined
   /** Text files that will be written differently; absent if there are none. */
   readonly files?: readonly FileChange[]
@@ -173,6 +175,18 @@ export interface UpgradePlan {
   readonly to: string
   /** The upgrade reaches a newer minor version. After the last member, there is no going back. */
   readonly minor: boolean
+}
+
+/** A minor upgrade that leaves no member on the older minor version. */
+export interface CompletedUpgrade {
+  /** The older minor version, X.Y. */
+  readonly from: string
+  /** The oldest version that a member runs afterwards, X.Y.Z. */
+  readonly to: string
+  /** The members whose removal completes the upgrade; empty if a restart does. */
+  readonly removed: readonly string[]
+  /** Set if neither a member's version nor the cluster version could be read, so `from` is a precaution. */
+  readonly isAssumed?: true
 }
 
 /** The progress of a staged rollout, as member names in the order of `hosts`. */
@@ -264,7 +278,8 @@ export type PlanKind = (typeof PLAN_KINDS)[number]
  * Checks whether a step only brings back members that are stopped, or whose certificates are rejected. The
  * cluster may have no quorum then, so the step has no `verify` stage.
  */
-export const bringsMembersBack = ({ stages }: Pick<StepPlan, 'stages'>): boolean =>
+export const bringsMembersBack = ({ stages, rollout }: Pick<StepPlan, 'stages' | 'rollout'>): boolean =>
+  rollout === undefined &&
   membersIn(stages, 'verify').length === 0 &&
   membersInNewLayout(stages).length === 0 &&
   membersIn(stages, 'start', 'certificates', 'tools', 'roll').length > 0 &&

@@ -1,10 +1,10 @@
 /** The first screen of a plan: what a reviewer must know about the whole run before approving it. */
 import type { Desired } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
-import { lowestVersion } from '../cluster/version.js'
+import { lowestVersion, minorOf } from '../cluster/version.js'
 import { when } from '../plan/findings.js'
 import { allStages, stepsIn } from '../plan/plan.js'
-import { completedMinorUpgrades } from '../plan/release/point-of-no-return.js'
+import { completedUpgrades, describeCompletedUpgrade } from '../plan/release/point-of-no-return.js'
 import { membersIn, type StageKind } from '../plan/stage.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
@@ -87,7 +87,7 @@ export const irreversibleChanges = (plan: ReadyShown): readonly string[] => {
   const lines = stepsIn(plan).flatMap(({ stages }) => stageLines(stages))
   const deletions = lines.filter(({ weight }) => weight === 'deletion').length
   return [
-    ...completedMinorUpgrades(stepsIn(plan)).map(({ consequence }) => consequence),
+    ...completedUpgrades(stepsIn(plan)).map(describeCompletedUpgrade),
     ...lines.filter(({ weight }) => weight === 'irreversible').map(({ title }) => title),
     ...when(deletions > 0, `${count(deletions, 'deletion')} of older snapshots or data`),
   ]
@@ -139,7 +139,9 @@ const formatLimit = (ms: number): string => formatDuration(ms).replace('.0 s', '
 
 const onFailure = (plan: ReadyShown): readonly string[] => {
   if (!hasStage(plan, ...SOAKED, ...RENEWALS, 'relocate', 'remove')) return []
-  const minors = completedMinorUpgrades(stepsIn(plan)).map(({ minor }) => minor)
+  const minors = completedUpgrades(stepsIn(plan)).flatMap(({ to, removed }) =>
+    when(removed.length === 0, minorOf(to)),
+  )
   const exception =
     minors.length === 0 ? '' : `, except the last one to reach ${minors.join(' or ')} once it has served`
   return [

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
+import type { FormName } from '../../../lab/layouts/lay-out.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { adopt } from '../support/adopted.js'
 import { clusterAtWork } from '../support/cluster-at-work.js'
-import { blankHosts, e2eLab, LATEST, missingIn } from '../support/lab.js'
+import { kindsOf } from '../support/findings.js'
+import { blankHosts, e2eLab, LATEST, missingIn, OLD as OLDEST } from '../support/lab.js'
 import type { ClientTls } from '../support/member-gateway.js'
 import { shownLog } from '../support/shape.js'
 import { startStreamingClients, type StreamingClients } from '../support/streaming-clients.js'
@@ -20,31 +22,42 @@ interface Cluster {
   readonly client: ClientTls
   /** Runs an operation that must succeed. `version` is not set unless `inputs` has it. */
   succeed(operation: string, inputs?: Inputs): Promise<RunResult>
+  /** The same, for an operation that must fail. */
+  refusal(operation: string, inputs?: Inputs): Promise<RunResult>
   leave(): Promise<void>
 }
 
-const ownCluster = async (size: number): Promise<Cluster> => {
-  const cluster = await clusterAtWork(size, OLD)
+const ownCluster = async (size: number, version: string = OLD): Promise<Cluster> => {
+  const cluster = await clusterAtWork(size, version)
+  const runTo =
+    (exitCode: number): Cluster['succeed'] =>
+    async (operation, inputs = {}) => {
+      const result = await cluster.go(inputs['version'] ?? version, { operation, version: '', ...inputs })
+      expect(result.exitCode, shownLog(result)).toBe(exitCode)
+      return result
+    }
   return {
     ...cluster,
     urls: cluster.addresses.map((address) => `https://${address}:2379`),
-    succeed: async (operation, inputs = {}) => {
-      const result = await cluster.go(inputs['version'] ?? OLD, { operation, version: '', ...inputs })
-      expect(result.exitCode, shownLog(result)).toBe(0)
-      return result
-    },
+    succeed: runTo(0),
+    refusal: runTo(1),
   }
 }
 
-const adoptedCluster = async (size: number): Promise<Cluster> => {
+const adoptedCluster = async (
+  size: number,
+  version: string = OLD,
+  form: FormName = 'kubespray',
+): Promise<Cluster> => {
   const [lab, hosts] = [await e2eLab(), Array.from({ length: size }, (_, index) => index + 1)]
-  const cluster = await adopt(lab, 'kubespray', hosts, OLD)
+  const cluster = await adopt(lab, form, hosts, version)
   return {
     lab,
     hosts,
     urls: cluster.clientUrls,
     client: { ca: cluster.ca.certificate, cert: cluster.client.certificate, key: cluster.client.key },
     succeed: (operation, inputs) => cluster.succeed(operation, inputs),
+    refusal: (operation, inputs) => cluster.refusal(operation, inputs),
     leave: () => blankHosts(lab, hosts),
   }
 }
@@ -56,18 +69,27 @@ const onAll = ({ lab, hosts }: Cluster, line: string): Promise<readonly string[]
 
 const pidsOf = (cluster: Cluster): Promise<readonly string[]> => onAll(cluster, `echo ${MAIN_PID}`)
 
+const versionsOf = (cluster: Cluster): Promise<readonly string[]> =>
+  onAll(cluster, `/proc/${MAIN_PID}/exe --version | sed -n 's/^etcd Version: //p'`)
+
 /**
  * Checks that the first `upgraded` members run the new version, the others the old one, and no timer is
  * armed.
  */
 const expectUpgraded = async (cluster: Cluster, upgraded: number): Promise<void> => {
-  const versions = await onAll(cluster, `/proc/${MAIN_PID}/exe --version | sed -n 's/^etcd Version: //p'`)
-  expect(versions).toEqual(cluster.hosts.map((host) => (host <= upgraded ? NEW : OLD)))
+  expect(await versionsOf(cluster)).toEqual(cluster.hosts.map((host) => (host <= upgraded ? NEW : OLD)))
   const timers = await onAll(cluster, 'systemctl list-timers --all --no-legend "etcd-deploy*"')
   expect(timers).toEqual(cluster.hosts.map(() => ''))
 }
 
 const remainingOf = ({ outputs }: RunResult): unknown => JSON.parse(outputs['remaining']!)
+
+const deployWithDigest = async (cluster: Cluster, inputs: Inputs): Promise<RunResult> => {
+  const plan = await cluster.succeed('plan', inputs)
+  const deployed = await cluster.succeed('deploy', { ...inputs, 'expect-plan': plan.outputs['plan-digest']! })
+  expect(deployed.outputs).toMatchObject({ healthy: 'true', remaining: plan.outputs['remaining'] })
+  return deployed
+}
 
 /** Plans and deploys with the plan's digest. Exactly the members whose version changes must be restarted. */
 const deployApproved = async (
@@ -76,9 +98,7 @@ const deployApproved = async (
   [before, after]: readonly [number, number],
 ): Promise<RunResult> => {
   const pids = await pidsOf(cluster)
-  const plan = await cluster.succeed('plan', inputs)
-  const deployed = await cluster.succeed('deploy', { ...inputs, 'expect-plan': plan.outputs['plan-digest']! })
-  expect(deployed.outputs).toMatchObject({ healthy: 'true', remaining: plan.outputs['remaining'] })
+  const deployed = await deployWithDigest(cluster, inputs)
   await expectUpgraded(cluster, after)
   expect((await pidsOf(cluster)).map((pid, index) => pid !== pids[index])).toEqual(
     cluster.hosts.map((host) => host <= before !== host <= after),
@@ -155,6 +175,45 @@ describe.for([
         await deployStage(cluster, '', [size - 1, size])
         await clients.expectUndisturbed()
       })
+    },
+  )
+})
+
+describe.for([
+  { form: 'own', old: OLDEST, next: OLD },
+  { form: 'own', old: OLD, next: NEW },
+  { form: 'adopted', old: OLDEST, next: OLD },
+])('a paused upgrade from $old to $next whose last old member is lost ($form)', ({ form, old, next }) => {
+  test(
+    'stays paused with stop-after, can be rolled back, and is completed only with notice',
+    { timeout: TIMEOUT_MS },
+    async ({ skip }) => {
+      skip(missingIn(await e2eLab(), [old, next]).length > 0)
+      const cluster = await (form === 'own' ? ownCluster(3, old) : adoptedCluster(3, old, 'etcdadm'))
+      const paused = { version: next, 'stop-after': 'all-but-one' }
+      const pauseAndLoseLastMember = async (): Promise<void> => {
+        await cluster.succeed('deploy', paused)
+        await cluster.lab.command('wipe', '3')
+      }
+      const expectRefusal = async (inputs: Inputs, kind: string): Promise<void> => {
+        const refused = await cluster.refusal('deploy', inputs)
+        expect([kindsOf(refused), refused.outputs['changed']], shownLog(refused)).toEqual([[kind], 'false'])
+      }
+      try {
+        await pauseAndLoseLastMember()
+        await expectRefusal(paused, 'stage-removes-old-member')
+        await expectRefusal({ version: old }, 'downtime-not-allowed')
+        const back = await deployWithDigest(cluster, { version: old, 'allow-downtime': 'true' })
+        expect(back.log).not.toContain('completes the upgrade')
+        expect(await versionsOf(cluster)).toEqual([old, old, old])
+
+        await pauseAndLoseLastMember()
+        const forward = await deployWithDigest(cluster, { version: next })
+        expect(forward.log).toMatch(/Cannot be undone: removing \S+ completes the upgrade/)
+        expect(await versionsOf(cluster)).toEqual([next, next, next])
+      } finally {
+        await cluster.leave()
+      }
     },
   )
 })

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { memberTask } from '../../../src/apply/tasks.js'
 import { type Desired, KEPT_INPUTS, type Layout } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
@@ -7,6 +8,7 @@ import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { issueForRequest, memberCertificateRequest } from '../../../src/pki/issue.js'
 import { renamedForMember } from '../../../src/plan/members/model.js'
 import type { Plan } from '../../../src/plan/plan.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { authorityOf } from '../../pki/members.js'
 import { expectWording, mentioning } from '../findings.js'
 import { type Build, world as withoutQuorum } from '../recovery/worlds.js'
@@ -251,6 +253,45 @@ it.each([
 ])('a deploy starts the stopped members of an adopted cluster: %s', (_, observed, started) =>
   expect(toldBy(plan(observed))).toEqual([`start: ${started}`]),
 )
+
+describe('an adopted member that has lost its data during a paused upgrade', () => {
+  const asking = (version: string) => ({
+    release: { ...w.desired.release, version },
+    roll: { ...w.desired.roll, allowDowntime: true },
+  })
+  const withBinary =
+    (version: string, override = {}): Build =>
+    (member) => {
+      const host = lost('', { binaries: { etcd: { sha256: '', version } } })(member)
+      return { ...host, adopted: { ...host.adopted!, override } }
+    }
+
+  it('rejoins with the newer binary if this action has installed that', () => {
+    const upgraded = withBinary('3.7.1', { unitText: '# program: /opt/kube/bin/etcd\n' })
+    const [observed, asked] = [listing(upgraded), { ...asking('3.7.1'), stopAfter: 1 }]
+    expect(toldBy(plan(observed, asked))).toContain('join: 3')
+    expect(findings(plan(listing(withBinary('3.7.1')), asked))).toMatchObject([
+      { kind: 'unit-unfit-to-join' },
+    ])
+    const task = memberTask({ desired: w.desired, observed }, 'join', {
+      staying: [],
+      moving: [{ member: third }],
+    })
+    expect(task.members).toMatchObject([{ version: '3.7.1' }])
+  })
+
+  it('rejoins with the older binary after another member was rolled back', () => {
+    const { cluster, ...observed } = listing(withBinary('3.5.33'))
+    const statuses = cluster!.statuses!.map((status, at) => ({ ...status, isLeader: at === 0 }))
+    const paused = { ...observed, cluster: { ...cluster!, statuses }, clusterVersion: '3.5.0' }
+    const { steps = [] } = ready(plan(paused, asking('3.5.33')))
+    expect(steps.map(({ stages }) => membersIn(stages, 'roll', 'join'))).toEqual([
+      [first.name],
+      [third.name],
+      [w.names[1]],
+    ])
+  })
+})
 
 describe('a membership change in an adopted cluster', () => {
   const pair = ['crt', 'key'].map((ending) => `/pki/peer-${third.name}.${ending}`)

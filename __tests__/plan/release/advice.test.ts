@@ -4,7 +4,7 @@ import type { Desired, EtcdFlag } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, stepsIn } from '../../../src/plan/plan.js'
-import { releaseFindings } from '../../../src/plan/restore/hosts.js'
+import { releaseFindings } from '../../../src/plan/restore/release.js'
 import { settingWarnings } from '../../../src/plan/warnings/weak-settings.js'
 import { findingsOf, readyOf } from '../acts.js'
 import {

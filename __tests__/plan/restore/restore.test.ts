@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { type RestorePhase, revisionBump } from '../../../src/cluster/data/restore-record.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Finding } from '../../../src/plan/plan.js'
-import { releaseFindings, restoreVersion, unchangeableFindings } from '../../../src/plan/restore/hosts.js'
+import { unchangeableFindings } from '../../../src/plan/restore/hosts.js'
+import { releaseFindings, restoreVersion } from '../../../src/plan/restore/release.js'
 import {
   committedRestore,
   identityFindings,
@@ -263,6 +264,10 @@ describe('a restore is refused', () => {
           binaries: { etcd: { sha256: '', version: '3.5.30' }, etcdctl: { sha256: '', version: '' } },
         },
       }),
+    ],
+    [
+      'restore-keeps-release',
+      preflight({ ...theirs, desired: { layout, release: { ...w.desired.release, version: '3.6.15' } } }),
     ],
     ['certificate-expired', preflightFindings(situation(theirs), snapshot, new Date('2200-01-01'))],
     ['restore-needs-service', preflight({ ...theirs, all: w.bareHost })],

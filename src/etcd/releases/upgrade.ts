@@ -355,10 +355,10 @@ const judgeMinorUpgrade = (
 }
 
 /** Describes what becomes impossible when a minor upgrade to this release is complete. */
-export const pointOfNoReturn = (to: string): string => {
+export const pointOfNoReturn = (to: string, moment = `once the last member runs ${to}`): string => {
   const from = HOPS.find((hop) => hop.to === minorOf(to))?.from ?? 'an older minor version'
   const exception = from === '3.4' ? '' : ' except with allow-downgrade'
-  return `once the last member runs ${to}, none can downgrade to ${from}${exception}`
+  return `${moment}, none can downgrade to ${from}${exception}`
 }
 
 /** `old` lists the members to upgrade. */

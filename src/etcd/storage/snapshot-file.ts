@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import type { SnapshotFileFacts } from '../../cluster/data/snapshots.js'
+import { isAgreedVersion } from '../../cluster/version.js'
 import { type ByteOrder, byteOrderOf } from './byte-order.js'
 import { readDatabase } from './database.js'
 
@@ -120,9 +121,12 @@ export const snapshotFileProblem = (
     : damaged('it is a database of another program, or damaged')
 }
 
-/** Returns X.Y of the cluster that a database belongs to, or an empty string if it has none. */
-export const minorOfDatabase = (pages: readonly string[]): string =>
-  /^\d{1,3}\.\d{1,3}/.exec(readDatabase(pages)('cluster')?.get('clusterVersion')?.toString() ?? '')?.[0] ?? ''
+/** Returns X.Y of the cluster that a database belongs to; empty if its members had not agreed on one. */
+export const minorOfDatabase = (pages: readonly string[]): string => {
+  const stored = readDatabase(pages)('cluster')?.get('clusterVersion')?.toString() ?? ''
+  const [minor = ''] = /^\d{1,3}\.\d{1,3}/.exec(stored) ?? []
+  return isAgreedVersion(`${minor}.0`) ? minor : ''
+}
 
 const LEAF = 2
 /** Free pages hold old lists of buckets, so there may be many. */

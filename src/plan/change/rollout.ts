@@ -5,7 +5,7 @@
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
-import { compareMinors, isDowngrade, lowestVersion, minorOf } from '../../cluster/version.js'
+import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
@@ -13,7 +13,7 @@ import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
 import { aboutInput, aboutMembers, type BlockedPlan, type Finding, type Rollout } from '../plan.js'
 import { membersIn, membersInNewLayout, type Stage } from '../stage.js'
-import { isDowngradeEnabled, servedVersions } from '../state/versions.js'
+import { isDowngradeEnabled } from '../state/versions.js'
 
 /** Removes a `stop-after` that includes every member. Any other limit holds at least one member back. */
 export const withoutIneffectiveLimit = (asked: Desired): Desired => {
@@ -39,9 +39,8 @@ export const limitRollout = (
   later: readonly TargetState[],
 ): LimitedChanges => {
   const { stopAfter } = desired
-  const unlimited = { changes: wanted, rollout: undefined, findings: [], warnings: [] }
-  if (stopAfter === undefined) return unlimited
-  if (later.length > 0) return { ...unlimited, findings: earlierMinorFindings(desired, wanted) }
+  if (stopAfter === undefined || later.length > 0)
+    return { changes: wanted, rollout: undefined, findings: [], warnings: [] }
   const pending = inRolloutOrder(desired, wanted.filter(needsChange))
   const updated = wanted.filter((change) => !pending.includes(change))
   // Members that join later in the run count toward a number, so it can exceed the present members.
@@ -112,21 +111,6 @@ const heldOnNewerVersionWarnings = (
     newer.length > 0 && !release.kept,
     `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`,
   )
-}
-
-/** `release` is a stop on the way to a later one, so all members get it. */
-const earlierMinorFindings = (
-  { release }: TargetState,
-  wanted: readonly MemberChange[],
-): readonly Finding[] => {
-  const oldest = lowestVersion(wanted.map(({ version }) => version))
-  return when(oldest !== '' && compareMinors(oldest, release.version) < 0, {
-    kind: 'stage-crosses-minor',
-    about: aboutInput('stop-after'),
-    problem: `limits only the last rolling restart, but all members would first go from ${minorOf(oldest)} to ${minorOf(release.version)}, which setting the old version does not undo`,
-    next: `stage each minor version separately, starting with version ${release.version}`,
-    advice: { set: { version: release.version } },
-  })
 }
 
 const cannotPauseFindings = (
@@ -201,29 +185,5 @@ export const refusalOfUnlimitedStep = (
     ...when(membersInNewLayout(stages).length > 0, cannotPause('a change of the layout')),
     ...when(beginsMove, cannotPause('a move of the data')),
     ...when(changesCommonName, cannotPause("a change of the members' common name")),
-    ...lastOldMemberFindings(observed, membersIn(stages, 'take-out', 'remove')),
   ])
-}
-
-/**
- * etcd raises the cluster version as soon as all listed members run the newer minor version
- * (server/etcdserver/version/monitor.go), so a removal can complete an upgrade too.
- */
-const lastOldMemberFindings = (
-  { hosts, cluster }: Observed,
-  removed: readonly string[],
-): readonly Finding[] => {
-  const listed = hosts.filter(({ member }) => cluster?.members.some(({ name }) => name === member))
-  // If the last old member is lost, only the storage version of the others still shows its minor version.
-  const storage = (cluster?.statuses ?? []).map(({ storageVersion }) => storageVersion)
-  const before = lowestVersion([...servedVersions({ hosts: listed, cluster }), ...storage])
-  const staying = listed.filter(({ member }) => !removed.includes(member))
-  const after = lowestVersion(servedVersions({ hosts: staying, cluster }))
-  return when(removed.length > 0 && before !== '' && compareMinors(before, after) < 0, {
-    kind: 'stage-removes-old-member',
-    about: aboutMembers(...removed),
-    problem: `would be removed, which leaves no member on ${minorOf(before)} and so completes the upgrade to ${minorOf(after)}`,
-    next: 'to complete the upgrade, deploy without stop-after; to undo it, first deploy the previous version with the present members',
-    advice: { set: { 'stop-after': '' } },
-  })
 }

@@ -8,7 +8,8 @@ import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { folderOf } from '../../cluster/places.js'
-import { minorOf } from '../../cluster/version.js'
+import { compareMinors, minorOf } from '../../cluster/version.js'
+import { readDropIn } from '../../etcd/drop-in/text.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
 import { commonNameIn } from '../../etcd/settings/peer-names.js'
 import { isPlainValue, renderFirstStart } from '../../etcd/unit/rewrite-start.js'
@@ -191,7 +192,8 @@ const whyFilesCannotJoin = (
   const reasons = [
     ...when(!isOfCluster, `it lists no member of ${clusterNamed(cluster?.clusterId)}`),
     ...when(
-      version === '' || minorOf(version) !== minorOf(release.version),
+      version === '' ||
+        (minorOf(version) !== minorOf(release.version) && !wasUpgradedFrom(release.version, host)),
       `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`,
     ),
     ...when(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
@@ -220,6 +222,11 @@ const whyFilesCannotJoin = (
   ]
   return [...new Set(reasons)]
 }
+
+/** A member that this action has upgraded may rejoin a cluster that is still on the previous minor. */
+const wasUpgradedFrom = (release: string, { binaries, adopted }: AdoptedMember): boolean =>
+  readDropIn(adopted.override.unitText ?? '').program !== undefined &&
+  compareMinors(binaries.etcd?.version ?? '', release) === 1
 
 const hasPeerCertificate = (host: AdoptedMember): boolean =>
   Boolean(lastFlag(startFlagsOf(host), 'peer-cert-file')) || usesAutoTls(startFlagsOf(host), 'peer-auto-tls')

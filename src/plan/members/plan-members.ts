@@ -5,7 +5,8 @@ import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import { type Observed, hasDowngradeNote } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
-import { lowestVersion } from '../../cluster/version.js'
+import { lowestVersion, minorOf } from '../../cluster/version.js'
+import { judgeUpgrade } from '../../etcd/releases/upgrade.js'
 import { renderUnit } from '../../etcd/unit/unit.js'
 import { droppedCaNames } from '../../pki/trust.js'
 import { isClosedToPeers } from '../adopted/lone-member.js'
@@ -31,11 +32,12 @@ import {
   type RunRemedy,
 } from '../plan.js'
 import { enabledDowngradeFindings } from '../release/downgrade.js'
+import { oldestAcceptedMinor } from '../release/point-of-no-return.js'
 import { followerFirst } from '../stages/change.js'
 import { type FirstStartHost, NO_WORK } from '../stages/planned-work.js'
 import { stagesFor } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
-import { servedVersion } from '../state/versions.js'
+import { installedVersion, isDowngradeEnabled, servedVersion } from '../state/versions.js'
 import type { Planned } from '../step.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import {
@@ -243,7 +245,12 @@ export const planMembers = (
   const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
   const runs = runningRelease(asked, { ...observed, hosts: oldHosts })
   if (!runs.ok) return stop(blocked('version is not set, and the members run different releases', runs))
-  const target = targetForNewMembers(asked, runs.release.version, oldHosts, now)
+  const target = targetForNewMembers(
+    asked,
+    versionForNewMembers(asked, observed, change, runs.release.version),
+    oldHosts,
+    now,
+  )
   const joiners = planJoiners(target, observed, change, now)
   const layouts = joiners.flatMap(({ member, setup }) =>
     setup ? [[member.name, setup.layout] as const] : [],
@@ -356,6 +363,33 @@ const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => 
   return (release.version === '' && !hasDowngradeNote(observed.hosts)) || version === ''
     ? releaseOfCluster({ ...asked, release: { ...release, version: '' } }, observed)
     : { ok: true, release: { ...release, version }, logLine: '' }
+}
+
+/**
+ * Returns `runs`, or an older version that the run asks for and the cluster accepts, so that a rollback never
+ * installs the newer one. With `stop-after`, the patch that a replaced member had counts too.
+ */
+const versionForNewMembers = (
+  asked: Desired,
+  observed: Observed,
+  { joining }: MembershipChange,
+  runs: string,
+): string => {
+  const { release, stopAfter } = asked
+  if (joining.length === 0 || release.version === '') return runs
+  const { minor, isAssumed } = oldestAcceptedMinor(asked, observed)
+  const isAccepted = minorOf(release.version) === minor && !isAssumed && !isDowngradeEnabled(observed)
+  const patches = joining
+    .filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
+    .map(({ member }) => installedVersion(hostOf(observed, member)))
+    .filter((version) => minorOf(version) === minorOf(runs))
+  const isSafe = (to: string): boolean =>
+    judgeUpgrade({
+      from: [runs, `${minorOf(to)}.0`].map((version) => ({ member: '', version })),
+      to,
+      flags: [],
+    }).ok
+  return lowestVersion([runs, ...[...when(isAccepted, release.version), ...patches].filter(isSafe)])
 }
 
 const targetForNewMembers = (

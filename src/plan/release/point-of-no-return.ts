@@ -1,22 +1,164 @@
-import { minorOf } from '../../cluster/version.js'
+/*
+ * etcd raises the cluster version as soon as every listed member answers with the newer minor version
+ * (server/etcdserver/version/monitor.go), and then rejects the older one. So restarting, replacing or
+ * removing the last old member all complete an upgrade. This file finds that point in any plan, by comparing
+ * the members' versions before and after each stage.
+ */
+import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
+import { hasPeerAddress } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import type { TargetState } from '../../cluster/target.js'
+import { compareMinors, isAgreedVersion, lowestVersion, minorOf } from '../../cluster/version.js'
+import { HOPS } from '../../etcd/releases/upgrade-rules.js'
 import { pointOfNoReturn } from '../../etcd/releases/upgrade.js'
-import type { StepPlan } from '../plan.js'
-import { membersIn } from '../stage.js'
+import { aboutInput, aboutMembers, type CompletedUpgrade, type Finding, type StepPlan } from '../plan.js'
+import type { Stage, StageKind } from '../stage.js'
+import { hostOf } from '../state/hosts.js'
+import { isDowngradeEnabled, servedVersion, versionAtJoin } from '../state/versions.js'
 
-export interface CompletedUpgrade {
-  /** X.Y. */
-  readonly minor: string
-  /** What is no longer possible afterwards, as one clause. */
-  readonly consequence: string
+/** The version of each member by name, X.Y.Z; empty if it cannot be read. */
+type Versions = ReadonlyMap<string, string>
+
+/** Covers the member list, or the hosts if no cluster answers. */
+const memberVersions = (desired: Desired, { hosts, cluster, clusterVersion }: Observed): Versions => {
+  const names = cluster?.members.flatMap((row) => {
+    const holder = hosts.find(({ dataOf }) => dataOf?.memberId === row.id)?.member
+    // A member that has never started is no sign of an older version.
+    if (holder === undefined && row.name === '' && clusterVersion === undefined) return []
+    const asked = stayingAndLeavingMembers(desired).find(({ peerUrl }) => hasPeerAddress(row, peerUrl))
+    return holder ?? asked?.name ?? (row.name || row.id)
+  }) ?? [...hosts.map(({ member }) => member), ...(desired.force?.gone ?? [])]
+  const versions = new Map(hosts.map((host) => [host.member, servedVersion(host, cluster)]))
+  return new Map(names.map((name) => [name, versions.get(name) ?? '']))
 }
 
-/** Returns the minor upgrades after which no member is left on the older minor version. */
-export const completedMinorUpgrades = (steps: readonly StepPlan[]): readonly CompletedUpgrade[] =>
-  steps.flatMap(({ upgrade, stages }) => {
-    if (upgrade?.minor !== true) return []
-    const [minor, restarted] = [minorOf(upgrade.to), membersIn(stages, 'roll')]
-    const isComplete = upgrade.from.every(
-      ({ member, version }) => restarted.includes(member) || minorOf(version) === minor,
+/**
+ * Returns the oldest minor version that the cluster still accepts, X.Y; empty if nothing shows it. A member
+ * whose version cannot be read counts as old until the cluster version shows otherwise.
+ */
+export const oldestAcceptedMinor = (
+  desired: Desired,
+  observed: Observed,
+): { readonly minor: string; readonly isAssumed?: true } => {
+  const { statuses = [] } = observed.cluster ?? {}
+  const versions = [...memberVersions(desired, observed).values()]
+  const serving = statuses.map(({ version }) => version)
+  const reported = [observed.clusterVersion ?? '', ...statuses.map(({ storageVersion }) => storageVersion)]
+  const clusterVersion = reported.find(isAgreedVersion)
+  // Once all members answer, the cluster version follows them within seconds.
+  if (clusterVersion !== undefined && serving.length < versions.length)
+    return { minor: minorOf(lowestVersion([clusterVersion, ...serving])) }
+  const minor = minorOf(lowestVersion(versions))
+  const isMixed = versions.some((version) => compareMinors(version, `${minor}.0`) > 0)
+  const previous = HOPS.find(({ to }) => to === minor)?.from
+  return versions.includes('') && !isMixed && previous ? { minor: previous, isAssumed: true } : { minor }
+}
+
+interface Step extends Pick<StepPlan, 'stages' | 'rollout' | 'upgrade'> {
+  readonly target: TargetState
+}
+
+/** Returns undefined for a stage that starts and removes no member. */
+const versionsAfter = (
+  before: Versions,
+  stage: Stage,
+  { target, rollout }: Step,
+  observed: Observed,
+): Versions | undefined => {
+  const names = stage.items.map(({ member }) => member)
+  const { version, kept } = target.release
+  const setting = (members: readonly string[], versionOf: (name: string) => string): Versions =>
+    new Map([...before, ...members.map((name) => [name, versionOf(name)] as const)])
+  const { kind } = stage
+  if (kind === 'take-out' || kind === 'remove')
+    return new Map([...before].filter(([name]) => !names.includes(name)))
+  if (kind === 'force') return new Map([...before].filter(([name]) => names.includes(name)))
+  if (kind === 'join') return setting(names, (name) => versionAtJoin(hostOf(observed, { name }), version))
+  if (kind === 'roll' && version !== '' && !kept)
+    return setting(
+      names.filter((name) => !rollout?.remaining.includes(name)),
+      () => version,
     )
-    return isComplete ? [{ minor, consequence: pointOfNoReturn(upgrade.to) }] : []
-  })
+  return STARTS.includes(kind) ? before : undefined
+}
+
+/** These stages start members with the binaries that they have. */
+const STARTS: readonly StageKind[] = ['roll', 'start', 'restart', 'reboot', 'relocate']
+
+/** Returns the minor upgrade that a step makes final, if any. */
+export const upgradeCompletedBy = (step: Step, observed: Observed): CompletedUpgrade | undefined => {
+  // An enabled downgrade lowers the cluster version of an upgrade that was complete, and can be repeated.
+  if (isDowngradeEnabled(observed) && step.upgrade?.minor !== true) return undefined
+  const { minor: from, ...certainty } = oldestAcceptedMinor(step.target, observed)
+  const before = memberVersions(step.target, observed)
+  let versions = before
+  // A replacement removes the old member first, so even a state between two stages counts.
+  for (const stage of step.stages) {
+    const after = versionsAfter(versions, stage, step, observed)
+    if (after === undefined) continue
+    versions = after
+    const to = lowestVersion([...after.values()].map((version) => version || `${from}.0`))
+    if (from === '' || compareMinors(to, `${from}.0`) <= 0) continue
+    const isOld = (name: string): boolean => compareMinors(before.get(name) ?? '', to) < 0
+    const removed = [...before.keys()].filter((name) => !after.has(name)).sort()
+    return { from, to, removed: removed.some(isOld) ? removed.filter(isOld) : removed, ...certainty }
+  }
+  return undefined
+}
+
+const describeUncertainty = ({ isAssumed }: CompletedUpgrade): string =>
+  isAssumed ? ' (unless it is complete already: the cluster version could not be read)' : ''
+
+export const describeEffect = (upgrade: CompletedUpgrade): string =>
+  `leaves no member on ${upgrade.from} and so completes the upgrade to ${minorOf(upgrade.to)}${describeUncertainty(upgrade)}`
+
+/** Describes what is no longer possible afterwards, as one clause. */
+export const describeCompletedUpgrade = (upgrade: CompletedUpgrade): string => {
+  const { removed, to } = upgrade
+  return removed.length === 0
+    ? pointOfNoReturn(to)
+    : `removing ${removed.join(', ')} completes the upgrade to ${minorOf(to)}${describeUncertainty(upgrade)}: ${pointOfNoReturn(to, 'after that')}`
+}
+
+/** Returns the minor upgrades that these steps make final. */
+export const completedUpgrades = (steps: readonly StepPlan[]): readonly CompletedUpgrade[] =>
+  steps.flatMap(({ completesUpgrade }) => completesUpgrade ?? [])
+
+/** Checks whether `stop-after` holds a member back, in the member list as it is or as it is requested. */
+export const isLimited = ({ stopAfter = Infinity, members }: Desired, { cluster }: Observed): boolean =>
+  stopAfter === 'all-but-one' || stopAfter < Math.max(members.length, cluster?.members.length ?? 0)
+
+/**
+ * Returns the finding for a run that must not complete an upgrade, because it has `stop-after`. `undo` is the
+ * advice for going back instead.
+ */
+export const limitPassedFinding = (upgrade: CompletedUpgrade, asked: string, undo?: string): Finding => {
+  const { from, to, removed } = upgrade
+  if (compareMinors(asked, to) > 0 && removed.length === 0) {
+    return {
+      kind: 'stage-crosses-minor',
+      about: aboutInput('stop-after'),
+      problem: `limits only the last rolling restart, but all members would first go from ${from} to ${minorOf(to)}, which setting the old version does not undo`,
+      next: `stage each minor version separately, starting with version ${to}`,
+      advice: { set: { version: to } },
+    }
+  }
+  const effect = describeEffect(upgrade)
+  const remedy = {
+    next: `to complete the upgrade, run without stop-after${undo ? `; to undo it, ${undo}` : ''}`,
+    advice: { set: { 'stop-after': '' } },
+  }
+  return removed.length > 0
+    ? {
+        kind: 'stage-removes-old-member',
+        about: aboutMembers(...removed),
+        problem: `would be removed, which ${effect}`,
+        ...remedy,
+      }
+    : {
+        kind: 'stage-crosses-minor',
+        about: aboutInput('stop-after'),
+        problem: `is set, but this run ${effect}`,
+        ...remedy,
+      }
+}

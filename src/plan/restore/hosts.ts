@@ -1,15 +1,13 @@
-/** Decides which release and files the hosts of a restore get, and checks that they can take the data. */
+/** Decides which files the hosts of a restore get, and checks that they can take the data. */
 import { shell } from '../../advised-command.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
+import type { Observed } from '../../cluster/observed.js'
 import { folderOf, walFolder } from '../../cluster/places.js'
 import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
-import { compareMinors, isDowngrade, minorOf, parseVersion } from '../../cluster/version.js'
-import { RECOMMENDED } from '../../etcd/releases/release.js'
-import { BEST_PATCH } from '../../etcd/releases/upgrade-rules.js'
-import { canBumpRevision } from '../../etcd/releases/upgrade.js'
+import { lowestVersion } from '../../cluster/version.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { directoriesIn } from '../../etcd/unit/found-start.js'
@@ -26,72 +24,10 @@ import { unitForExistingMember } from '../differences/unit.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
 import { othersBeforeBootstrap } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
-import { aboutInput, aboutMembers, type Aspect, type Finding } from '../plan.js'
+import { aboutMembers, type Aspect, type Finding, type RunRemedy } from '../plan.js'
 import type { FirstStartHost } from '../stages/planned-work.js'
 import { hostOf } from '../state/hosts.js'
-import { begunRestore, restoreRecordOn, type RestoreSituation } from './old-cluster.js'
-
-/**
- * Returns the release of the restored members: `version`, else that of an interrupted restore, else the
- * hosts' newest, else the snapshot's if it can raise the revision. The last resort is the best patch of the
- * snapshot's minor, or the recommended release.
- */
-export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnapshot): string => {
-  const { desired, observed } = situation
-  const { release, minor, isOldData } = snapshot
-  // A destroy removes the unit, but leaves the release on which the old data ran.
-  const hasRun = (version: string): boolean =>
-    isOldData === true && minorOf(version) === minor && canBumpRevision(version)
-  const installed = desired.members
-    .map((member) => hostOf(observed, member))
-    .flatMap(({ service, binaries }) => {
-      const version = binaries.etcd?.version
-      return version && (service.unit !== undefined || hasRun(version)) ? version : []
-    })
-  return (
-    desired.release.version ||
-    begunRestore(situation)?.version ||
-    installed.find((version) => !isDowngrade(installed, version)) ||
-    (canBumpRevision(release) && release) ||
-    (BEST_PATCH[minor] ?? RECOMMENDED)
-  )
-}
-
-const nextMinor = (minor: string): string => `3.${Number(minor.split('.')[1]) + 1}`
-
-/** Reports a release that must not be started on this snapshot. */
-export const releaseFindings = (
-  version: string,
-  { minor }: Pick<ChosenSnapshot, 'minor'>,
-  isAdopted = false,
-): readonly Finding[] => {
-  // A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
-  const advice = (release: string): string =>
-    isAdopted
-      ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
-      : `set version to ${release}`
-  const remedy = (better: string): string =>
-    advice(BEST_PATCH[better] ?? better) +
-    (better === '3.5' && minor === '3.4'
-      ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
-      : '')
-  const about = aboutInput('version')
-  const ahead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
-  if (ahead < 0) {
-    const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`
-    return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }]
-  }
-  if (ahead > 1) {
-    const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`
-    return [{ kind: 'snapshot-too-old', about, problem, next: remedy(nextMinor(minor)) }]
-  }
-  return when(!canBumpRevision(version), {
-    kind: 'release-cannot-bump',
-    about,
-    problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-    next: remedy(minorOf(version) === '3.4' && minor === '3.4' ? '3.5' : minorOf(version)),
-  })
-}
+import { restoreRecordOn, type RestoreSituation } from './old-cluster.js'
 
 /** A member of the restored cluster, with the files that its host lacks. */
 export interface RestoredHost extends FirstStartHost {
@@ -381,10 +317,22 @@ const adoptedRestoreFindings = (
     ...when(has !== wanted, {
       kind: 'restore-keeps-release',
       problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-      next: 'leave version out and deploy it afterwards, or replace etcd and its tools on that host with that release',
-      advice: { set: { version: '' } },
+      ...remedyForOtherRelease(observed, wanted),
     }),
   ]
+}
+
+/** Adopted members that a paused upgrade has left on several releases fit no value of `version`. */
+const remedyForOtherRelease = ({ hosts }: Observed, wanted: string): RunRemedy => {
+  const releases = [...new Set(hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))]
+  const version = releases.includes(wanted) ? wanted : lowestVersion(releases)
+  const manually = 'replace etcd and its tools on that host with that release'
+  return releases.length < 2
+    ? { next: `leave version out and deploy it afterwards, or ${manually}`, advice: { set: { version: '' } } }
+    : {
+        next: `first deploy version ${version} without stop-after, so that all members have one release, and then restore without version; if the cluster cannot run, ${manually}`,
+        advice: { set: { operation: 'deploy', version, 'stop-after': '' }, isFirst: true },
+      }
 }
 
 /** The snapshot file that is sent to the host counts too if it is on the same disk as the data. */

@@ -7,7 +7,7 @@ import type { Clients } from '../../cluster/keys/clients.js'
 import type { SnapshotContents } from '../../cluster/keys/keys.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import type { AuthenticationRefusal } from '../../cluster/status/answers.js'
-import { isDowngrade } from '../../cluster/version.js'
+import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { computeClusterId, bootstrapMemberId } from '../../etcd/storage/data.js'
 import { count } from '../../text.js'
 import { fileTimestamp } from '../../time/format.js'
@@ -37,13 +37,7 @@ import {
 import { v2RestoreFindings, v2RestoreWarnings } from '../warnings/v2-keys.js'
 import { accessWarnings, lockedOutFindings } from './access.js'
 import { clientEffects, leaseWarnings } from './clients.js'
-import {
-  certificateFindings,
-  releaseFindings,
-  type RestoredHost,
-  planRestoredHost,
-  restoreHostFindings,
-} from './hosts.js'
+import { certificateFindings, type RestoredHost, planRestoredHost, restoreHostFindings } from './hosts.js'
 import {
   begunRestore,
   hostsWithMember,
@@ -54,6 +48,7 @@ import {
 } from './old-cluster.js'
 import { isOnHosts, type Outsider, outsiderFindings } from './outsiders.js'
 import { withNamesAdmitted } from './peer-names.js'
+import { limitFindings, releaseFindings, upgradeCompletedByRestore } from './release.js'
 
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
   blockedIfAny('the snapshot cannot be restored now', findings)
@@ -94,6 +89,7 @@ export const preflightFindings = (
       snapshot,
       observed.hosts.some(({ adopted }) => adopted),
     ),
+    ...limitFindings(situation, snapshot),
     ...unknownFlagFindings(desired, desired.release.version),
     ...(desired.layouts
       ? []
@@ -138,6 +134,7 @@ export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapsho
   const clusterId = oldClusterId(situation)
   const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
   const effects = clientEffects(proven.clients, situation.asked, isServing)
+  const completesUpgrade = upgradeCompletedByRestore(situation, snapshot)
   const plan = {
     ...readyRestorePlan(situation, hosts, {
       sha256: snapshot.sha256,
@@ -150,6 +147,7 @@ export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapsho
     }),
     summary: `restore ${snapshot.name} to ${describeCluster(desired)}${clusterId && `, in place of cluster ${clusterId}`}`,
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
+    ...(completesUpgrade && { completesUpgrade }),
     ...(effects.length > 0 && { clientEffects: effects }),
     notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
     warnings: restoreWarnings(situation, proven),
@@ -298,7 +296,9 @@ const restoreWarnings = (situation: RestoreSituation, proven: VerifiedSnapshot):
       'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong',
     ),
     ...when(
-      isDowngrade([snapshot.release], release.version),
+      // A member of a later minor version writes the format of its cluster until the upgrade is complete.
+      minorOf(snapshot.release) === minorOf(release.version) &&
+        isDowngrade([snapshot.release], release.version),
       `the snapshot comes from etcd ${snapshot.release}, a later patch than ${release.version}`,
     ),
     ...when(

@@ -52,6 +52,8 @@ export const lateSaveSnapshots: StageRecord<'late-save-snapshots'> = {
     }
     const { cluster } = observed
     if (membership === undefined || cluster === undefined || !changesList(membership)) return []
+    // Between the stages of an upgrade to 3.7, the members run different minor versions.
+    if (cluster.statuses?.some((status) => !canLoseMembers(status.version))) return []
     const joining = membership.joining.map(({ member }) => member.name)
     return desired.members
       .filter(({ name, peerUrl }) => joining.includes(name) || listedAt(cluster, peerUrl))

@@ -31,7 +31,8 @@ export const digestedContents = (plan: ReadyPlan, { asked, hosts }: PlannedFrom)
     items.some((item) => 'act' in item && item.act === 'write-unit'),
   )
   return {
-    ...(asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
+    // It can refuse a restore, but never changes its work.
+    ...(asked.operation === 'deploy' && asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
     // The name of a unit is not in its text.
     ...(addsUnit && { serviceName: asked.layout.serviceName }),
     ...(certifiedIn(stages).length > 0 && { certificates: certificateContents(asked) }),

@@ -37,6 +37,6 @@ const otherInputs = (given: Desired): object => {
     removals: [given.removeOldDataMs, given.destroy?.removeData],
     reboot: given.reboot?.when,
     defrag: given.defrag,
-    stopAfter: given.stopAfter,
+    stopAfter: restore ? undefined : given.stopAfter,
   }
 }

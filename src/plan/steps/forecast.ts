@@ -85,6 +85,7 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
     ),
     upgrade: upgradeFactsAfter(upgrade, cluster, step),
     ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
+    ...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
     ...(observed.networks && { networks: observed.networks }),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
     ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),

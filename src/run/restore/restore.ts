@@ -29,7 +29,7 @@ import { blockedFailure, describeStateBeforeStep } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { etcdsOn } from '../../plan/other-etcds/neighbours.js'
 import type { Finding, Plan, ReadyPlan } from '../../plan/plan.js'
-import { ownershipFindings, restoreVersion, unchangeableFindings } from '../../plan/restore/hosts.js'
+import { ownershipFindings, unchangeableFindings } from '../../plan/restore/hosts.js'
 import {
   asksForSameRestore,
   begunRestore,
@@ -38,6 +38,7 @@ import {
   oldClusterId,
   repeatedRestore,
 } from '../../plan/restore/old-cluster.js'
+import { restoreVersion } from '../../plan/restore/release.js'
 import {
   newRestoreRecord,
   planRestore,

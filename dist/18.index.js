@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 369;
-exports.ids = [369];
+exports.id = 18;
+exports.ids = [18];
 exports.modules = {
 
 /***/ 1907:
@@ -452,7 +452,7 @@ const withDiscoveredFacts = async (site, seen) => {
 
 /***/ }),
 
-/***/ 8174:
+/***/ 80730:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -655,8 +655,29 @@ const observeAccess = async (hosts, granted = []) => {
 	return asked.flat();
 };
 
+// EXTERNAL MODULE: ./src/etcd/storage/snapshot-file.ts
+var snapshot_file = __webpack_require__(38177);
+// EXTERNAL MODULE: ./src/host/data.ts
+var host_data = __webpack_require__(68160);
 // EXTERNAL MODULE: ./src/observe/discovered.ts
 var discovered = __webpack_require__(45464);
+;// CONCATENATED MODULE: ./src/observe/cluster-version.ts
+
+
+
+
+
+const observeClusterVersion = async (hosts, cluster, metrics) => {
+	if (cluster !== undefined && cluster.statuses?.length === cluster.members.length)
+		return undefined;
+	const fromDatabase = ({ site }) => (0,host_data/* readMemberRows */.eb)(site, 'quick').then((pages) => `${(0,snapshot_file/* minorOfDatabase */.u$)(pages)}.0`, () => '');
+	const withData = hosts.filter(({ host, site }) => host.hasMemberData && (0,discovered/* hasLayout */.Dn)(site));
+	const reported = newestAgreed(metrics.map((one) => one?.clusterVersion ?? ''));
+	const isNoneLost = cluster?.members.every((row) => row.name === '' || withData.some((seen) => (0,observe_links/* isHostOf */.UC)(seen, row)));
+	return reported ?? (isNoneLost ? undefined : newestAgreed(await Promise.all(withData.map(fromDatabase))));
+};
+const newestAgreed = (versions) => versions.filter(version/* isAgreedVersion */.tJ).sort(version/* compareMinors */.I2).at(-1);
+
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/host/refusal.ts
@@ -865,6 +886,7 @@ const observeV2Keys = async (desired, hosts, cluster) => {
 
 
 
+
 const observeUpgrade = async (desired, hosts, cluster, v2Keys) => {
 	// Without `version`, half a downgrade is undone: the members that it has not reached show the target.
 	const noted = hosts.filter(({ host }) => host.downgradeNote).map((seen) => memberVersion(seen, cluster));
@@ -993,6 +1015,7 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, cluster, counted);
 	const v2Keys = await listing;
 	const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, reported);
+	const clusterVersion = await observeClusterVersion(hosts, reported, await metrics);
 	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, reported, peers) ? await (0,observe_raft_members/* observeRejected */.N)(hosts) : [];
 	return {
 		hosts: hosts.map(({ host }, index) => ({
@@ -1005,6 +1028,7 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 		})),
 		links,
 		cluster,
+		...(clusterVersion && { clusterVersion }),
 		...(silent.length > 0 ? { silent } : {}),
 		...(refused.length > 0 ? { refused } : {}),
 		...((await metrics).some((one) => one?.hasUsers) && { hasUsers: true }),
@@ -3296,11 +3320,8 @@ const withoutIneffectiveLimit = (asked) => {
 };
 const limitRollout = (desired, observed, wanted, later) => {
 	const { stopAfter } = desired;
-	const unlimited = { changes: wanted, rollout: undefined, findings: [], warnings: [] };
-	if (stopAfter === undefined)
-		return unlimited;
-	if (later.length > 0)
-		return { ...unlimited, findings: earlierMinorFindings(desired, wanted) };
+	if (stopAfter === undefined || later.length > 0)
+		return { changes: wanted, rollout: undefined, findings: [], warnings: [] };
 	const pending = inRolloutOrder(desired, wanted.filter(needsChange));
 	const updated = wanted.filter((change) => !pending.includes(change));
 	// Members that join later in the run count toward a number, so it can exceed the present members.
@@ -3345,16 +3366,6 @@ const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE
 const heldOnNewerVersionWarnings = ({ release }, held) => {
 	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(newer.length > 0 && !release.kept, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
-};
-const earlierMinorFindings = ({ release }, wanted) => {
-	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)(wanted.map(({ version }) => version));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(oldest !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(oldest, release.version) < 0, {
-		kind: 'stage-crosses-minor',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)('stop-after'),
-		problem: `limits only the last rolling restart, but all members would first go from ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(oldest)} to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version)}, which setting the old version does not undo`,
-		next: `stage each minor version separately, starting with version ${release.version}`,
-		advice: { set: { version: release.version } },
-	});
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
@@ -3407,23 +3418,7 @@ const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) 
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPause('a change of the layout')),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(beginsMove, cannotPause('a move of the data')),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(changesCommonName, cannotPause("a change of the members' common name")),
-		...lastOldMemberFindings(observed, (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'take-out', 'remove')),
 	]);
-};
-const lastOldMemberFindings = ({ hosts, cluster }, removed) => {
-	const listed = hosts.filter(({ member }) => cluster?.members.some(({ name }) => name === member));
-	// If the last old member is lost, only the storage version of the others still shows its minor version.
-	const storage = (cluster?.statuses ?? []).map(({ storageVersion }) => storageVersion);
-	const before = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)([...(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)({ hosts: listed, cluster }), ...storage]);
-	const staying = listed.filter(({ member }) => !removed.includes(member));
-	const after = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .lowestVersion */ .fN)((0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .servedVersions */ .RI)({ hosts: staying, cluster }));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(removed.length > 0 && before !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(before, after) < 0, {
-		kind: 'stage-removes-old-member',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(...removed),
-		problem: `would be removed, which leaves no member on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(before)} and so completes the upgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(after)}`,
-		next: 'to complete the upgrade, deploy without stop-after; to undo it, first deploy the previous version with the present members',
-		advice: { set: { 'stop-after': '' } },
-	});
 };
 
 
@@ -5375,10 +5370,10 @@ const sha256 = (text) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)
 
 
 
-const downtimeFindings = ({ allowDowntime }, { members, voters, cause, effect = 'stops writes' }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .when */ .z)(members.length > 0 && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .faultTolerance */ .c8)(voters) === 0 && !allowDowntime, {
+const downtimeFindings = ({ allowDowntime }, { members, voters, up = voters, cause, effect = 'stops writes' }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_1__/* .when */ .z)(members.length > 0 && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_2__/* .faultTolerance */ .c8)(voters) <= voters - up && !allowDowntime, {
 	kind: 'downtime-not-allowed',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .aboutMembers */ .zp)(...members),
-	problem: `${cause}, and with ${(0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(voters, 'voter')} that ${effect}`,
+	problem: `${cause}, and with ${up < voters ? `${up} of ${voters} voters up` : (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .count */ .U9)(voters, 'voter')} that ${effect}`,
 	next: 'set allow-downtime to true if that is acceptable',
 	advice: { set: { 'allow-downtime': 'true' } },
 });
@@ -5699,7 +5694,7 @@ const placesToSearchFor = (desired, observed, given) => {
 
 /***/ }),
 
-/***/ 80358:
+/***/ 63161:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5825,7 +5820,7 @@ var cluster_places = __webpack_require__(48864);
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/cluster/version.ts
-var version = __webpack_require__(98898);
+var cluster_version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
 var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
@@ -5959,7 +5954,7 @@ const planDataMoves = (desired, observed, relocated) => {
 	const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
 	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl) !== undefined);
 	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member));
-	const runs = (0,version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
+	const runs = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
 		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* reworkFindings */.tJ)(desired, observed, member) : []),
@@ -6173,7 +6168,7 @@ var differences_differences = __webpack_require__(30612);
 // EXTERNAL MODULE: ./src/plan/release/raft-snapshots.ts
 var raft_snapshots = __webpack_require__(55310);
 // EXTERNAL MODULE: ./src/plan/stages/change.ts
-var change = __webpack_require__(58699);
+var stages_change = __webpack_require__(58699);
 // EXTERNAL MODULE: ./src/plan/state/old-unit.ts
 var old_unit = __webpack_require__(28903);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
@@ -6271,7 +6266,7 @@ const planLayoutRestarts = (target, observed, now) => {
 		return refusal;
 	const { clusterId } = observed.cluster;
 	const destinations = moves.map(({ destination }) => destination);
-	const snapshotOn = (0,change/* snapshotBeforeRoll */.Pt)((0,change/* snapshotMember */.Bj)(target, changes, false));
+	const snapshotOn = (0,stages_change/* snapshotBeforeRoll */.Pt)((0,stages_change/* snapshotMember */.Bj)(target, changes, false));
 	return {
 		kind: 'ready',
 		clusterId,
@@ -7312,14 +7307,183 @@ const planOtherOperation = (asked, observed, now) => {
 	return plan && (0,plan_step/* finalStep */.xu)((0,stopped/* withAdviceToDeploy */.dF)(plan, asked, observed, now), asked);
 };
 
+// EXTERNAL MODULE: ./src/etcd/releases/upgrade.ts
+var upgrade = __webpack_require__(74593);
+// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
+var certificates_trust = __webpack_require__(22618);
+// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
+var downgrade = __webpack_require__(59854);
+// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
+var release_upgrade = __webpack_require__(77449);
+// EXTERNAL MODULE: ./src/plan/change/member.ts
+var change_member = __webpack_require__(74080);
+;// CONCATENATED MODULE: ./src/plan/change/first-rollback.ts
+/*
+ * The way back from a paused minor upgrade whose last old members are lost or leave. etcd adds no member
+ * while a voter is down (server/etcdserver/server.go, mayAddMember), and removing them first would complete
+ * the upgrade. So one upgraded member returns to the old version first, and keeps the cluster version there.
+ */
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const servingVoters = ({ cluster }) => (cluster?.statuses ?? [])
+	.map(({ member }) => member)
+	.filter((member) => !cluster?.members.some(({ name, isLearner }) => name === member && isLearner));
+const votersOf = (observed) => {
+	const voters = (0,answers/* countVoters */.Tu)(observed.cluster?.members ?? []);
+	return { voters, quorum: (0,cluster_member/* quorumOf */.NI)(voters), up: servingVoters(observed).length };
+};
+const restartStopsWrites = (observed) => {
+	const { up, quorum } = votersOf(observed);
+	return up <= quorum;
+};
+const planFirstRollback = (desired, observed, now) => {
+	const trust = (0,certificates_trust/* judgeTrust */.g)(desired, observed.hosts, now);
+	const all = desired.members.map((member) => (0,change_member/* memberChange */.f)(desired, observed, member, { trust, now }));
+	const [first, ...others] = all;
+	// Everything else waits until all members are up.
+	const parts = new Map([...first.parts].filter(([part]) => part === 'release' || part === 'unit'));
+	const change = { ...first, parts, renew: [], correct: [], tools: [] };
+	const { name } = change.member;
+	const to = desired.release.version;
+	const from = all.map(({ member, version }) => ({ member: member.name, version }));
+	// The member that is about to be removed still counts for etcd.
+	const release = (0,upgrade/* judgeUpgrade */.Md)({ from: [...from, { member: '', version: to }], to, flags: [] });
+	const snapshotOn = (0,stages_change/* snapshotMember */.Bj)(desired, [change], true);
+	const readiness = (0,change_quorum/* judgeReadiness */.qs)(desired, observed, [change], { snapshotOn, rolls: 1 });
+	const { voters, quorum, up } = votersOf(observed);
+	const stopsWrites = restartStopsWrites(observed);
+	const refusal = (0,blocked/* blockedIfAny */.mV)(`${name} must return to ${to} before any member is removed, and cannot now`, [
+		...(0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), change.findings),
+		...(release.ok ? [] : [(0,release_upgrade/* releaseFinding */.Vj)(release)]),
+		...(0,downgrade/* untranslatedFlagFindings */.kN)(desired, [change]),
+		...readiness.findings,
+		...(0,downtime/* downtimeFindings */.C)(desired.roll, { members: [name], voters, up, cause: 'must be restarted' }),
+	]);
+	if (refusal)
+		return refusal;
+	const work = {
+		upgrade: { from, to, minor: false },
+		rollout: { updated: [], remaining: others.map(({ member }) => member.name) },
+	};
+	const { clusterId } = observed.cluster;
+	const effect = stopsWrites ? 'writes stop for as long as the restart takes' : `quorum ${quorum} held`;
+	return {
+		kind: 'ready',
+		clusterId,
+		...work,
+		...(0,plan_plan/* summaryOf */.YG)(clusterId, `roll ${name} back to ${to}, so that the upgrade stays reversible`),
+		stages: (0,planners/* stagesFor */.vP)({
+			...planned_work/* NO_WORK */.I,
+			...work,
+			desired,
+			observed,
+			changes: [change],
+			snapshotOn: (0,stages_change/* snapshotBeforeRoll */.Pt)(snapshotOn),
+			skipsVerdict: true,
+		}),
+		units: [{ member: name, settled: change.unit, ...change.override }],
+		quorum: {
+			voters,
+			quorum,
+			tolerance: up - quorum,
+			note: `${up} of ${voters} voters up, 1 more down: ${effect}`,
+		},
+		notes: readiness.notes,
+	};
+};
+
+// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
+var point_of_no_return = __webpack_require__(66128);
+;// CONCATENATED MODULE: ./src/plan/phases/point-of-no-return.ts
+
+
+
+
+
+
+
+
+const withPointOfNoReturn = (step, asked, observed, now) => {
+	const { plan, target } = step;
+	const upgrade = plan.kind === 'ready' && (0,point_of_no_return/* upgradeCompletedBy */.np)({ ...plan, target }, observed);
+	if (!upgrade)
+		return step;
+	const marked = { ...step, plan: { ...plan, completesUpgrade: upgrade } };
+	const { version } = asked.release;
+	if (asked.operation !== 'deploy' || mayBeRolledBackFirst(observed))
+		return marked;
+	if (version === '')
+		return canRollBack(upgrade, observed)
+			? (0,plan_step/* finalStep */.xu)(refusalWithoutVersion(upgrade, observed), asked)
+			: marked;
+	if ((0,cluster_version/* compareMinors */.I2)(version, upgrade.to) >= 0)
+		return marked;
+	const rollback = canRollBack(upgrade, observed) &&
+		(0,cluster_version/* minorOf */.Hs)(version) === upgrade.from &&
+		planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(asked, observed, { now }));
+	return rollback || (0,plan_step/* finalStep */.xu)(refusalOfOldVersion(upgrade, version), asked);
+};
+const mayBeRolledBackFirst = ({ hosts }) => hosts.some(({ unconfirmed }) => unconfirmed);
+const canRollBack = ({ removed, isAssumed }, observed) => removed.length > 0 &&
+	!isAssumed &&
+	observed.cluster?.statuses?.some(({ isLeader }) => isLeader) === true &&
+	(0,outdated_list/* membersWithOutdatedList */.Y)(observed).length === 0;
+const rollBackFirst = (input) => {
+	const { target, observed, now } = input;
+	const members = target.members.filter(({ name }) => servingVoters(observed).includes(name));
+	const desired = withFlagsKept({ ...target, members }, input);
+	return (0,plan_step/* interimStep */.HL)(planFirstRollback(desired, observed, now), desired);
+};
+const undoAdvice = ({ from }, observed) => `deploy the previous ${from} version without stop-after${restartStopsWrites(observed) ? ', and with allow-downtime' : ''}`;
+const refusalWithoutVersion = (upgrade, observed) => (0,blocked/* blocked */.Z5)('version is not set, and an upgrade is staged or unfinished', {
+	findings: [
+		{
+			kind: 'version-ambiguous',
+			about: (0,plan_plan/* aboutMembers */.zp)(...upgrade.removed),
+			problem: `would be removed, which ${(0,point_of_no_return/* describeEffect */.xU)(upgrade)}`,
+			next: `to complete the upgrade, deploy version ${upgrade.to} without stop-after; to undo it, ${undoAdvice(upgrade, observed)}`,
+			advice: { set: { version: upgrade.to, 'stop-after': '' } },
+		},
+	],
+});
+const refusalOfOldVersion = (upgrade, version) => (0,blocked/* blocked */.Z5)(`the members cannot return to ${version}`, {
+	findings: [
+		{
+			kind: 'release-unreachable',
+			about: (0,plan_plan/* aboutInput */.qj)('version'),
+			problem: `is ${version}, but this run ${(0,point_of_no_return/* describeEffect */.xU)(upgrade)}`,
+			next: `to continue on ${(0,cluster_version/* minorOf */.Hs)(upgrade.to)}, deploy version ${upgrade.to} without stop-after; to return to ${version}, restore a snapshot with that version (docs/restore.md)`,
+			advice: { set: { version: upgrade.to, 'stop-after': '' } },
+		},
+	],
+});
+const refuseCompletionWithLimit = (plan, asked, observed) => {
+	const [upgrade] = (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(plan));
+	if (upgrade === undefined || !(0,point_of_no_return/* isLimited */.lU)(asked, observed) || mayBeRolledBackFirst(observed))
+		return plan;
+	const undo = canRollBack(upgrade, observed) ? undoAdvice(upgrade, observed) : undefined;
+	return (0,blocked/* blocked */.Z5)('this change cannot be rolled out in stages', {
+		findings: [(0,point_of_no_return/* limitPassedFinding */.zN)(upgrade, asked.release.version, undo)],
+	});
+};
+
 // EXTERNAL MODULE: ./src/pki/issue.ts
 var issue = __webpack_require__(79863);
 // EXTERNAL MODULE: ./src/plan/certificates/foreseen-certificate.ts
 var foreseen_certificate = __webpack_require__(60121);
-// EXTERNAL MODULE: ./src/plan/certificates/trust.ts
-var certificates_trust = __webpack_require__(22618);
-// EXTERNAL MODULE: ./src/plan/change/member.ts
-var change_member = __webpack_require__(74080);
 // EXTERNAL MODULE: ./src/plan/change/summary.ts
 var summary = __webpack_require__(66844);
 // EXTERNAL MODULE: ./src/plan/steps/waypoints.ts
@@ -7905,7 +8069,7 @@ const withMembership = ({ members }, { cluster }, evidence) => {
 };
 
 // EXTERNAL MODULE: ./src/plan/change/change.ts + 2 modules
-var change_change = __webpack_require__(76903);
+var change = __webpack_require__(76903);
 ;// CONCATENATED MODULE: ./src/plan/phases/roll.ts
 
 
@@ -8006,7 +8170,7 @@ const withoutLeavingHosts = ({ members }, observed) => ({
 const planNextWaypoint = (all, observed, options) => {
 	for (let index = 0;; index++) {
 		const [desired, waypoints] = [all[index], all.slice(index + 1)];
-		const plan = (0,change_change/* planChange */.A)(desired, observed, options, waypoints);
+		const plan = (0,change/* planChange */.A)(desired, observed, options, waypoints);
 		if (plan.kind === 'blocked')
 			return (0,plan_step/* finalStep */.xu)(plan, desired);
 		// A waypoint that is reached still fetches the later releases.
@@ -8027,6 +8191,7 @@ var crashes = __webpack_require__(63582);
 // EXTERNAL MODULE: ./src/plan/warnings/v2-keys.ts
 var v2_keys = __webpack_require__(29126);
 ;// CONCATENATED MODULE: ./src/plan/phases.ts
+
 
 
 
@@ -8074,8 +8239,11 @@ const PHASES = [
 ];
 const planNextStep = (inputs, observed, options) => {
 	const asked = (0,members_networks/* withSourcesKept */.Xh)((0,rollout/* withoutIneffectiveLimit */.ct)(inputs), observed);
-	const step = planOtherOperation(asked, observed, options.now) ??
-		(0,crashes/* withCrashesChecked */.t)(planDeployStep(asked, observed, options), observed);
+	const marked = (step) => withPointOfNoReturn(step, asked, observed, options.now);
+	const other = planOtherOperation(asked, observed, options.now);
+	const step = other
+		? marked(other)
+		: (0,crashes/* withCrashesChecked */.t)(marked(planDeployStep(asked, observed, options)), observed);
 	return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
 };
 const planDeployStep = (asked, observed, options) => {
@@ -8134,10 +8302,6 @@ const withFrozenCause = (finding, desired, observed) => {
 	return { ...finding, problem, ...(0,checks_frozen/* remedyForFrozen */.Kd)(desired, observed, host) };
 };
 
-// EXTERNAL MODULE: ./src/plan/release/downgrade.ts
-var downgrade = __webpack_require__(59854);
-// EXTERNAL MODULE: ./src/plan/release/upgrade.ts
-var upgrade = __webpack_require__(77449);
 // EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
@@ -8274,6 +8438,7 @@ const withWeaknesses = (plan, desired, observed) => {
 
 
 
+
 const makePlan = (asked, observed, options) => planRun(asked, observed, options).plan;
 const planRun = (asked, seen, options) => {
 	const observed = (0,downgrade/* withoutOurDowngrade */.u$)(sortObserved(asked, seen));
@@ -8309,7 +8474,8 @@ const PASSES = [
 	ifReady(withWeaknesses),
 	ifReady(withClientNotes),
 	ifReady((plan, asked, observed, { target, options }) => planToTheEnd(asked, { plan, target, observed }, options)),
-	// Any step may create a cluster or remove a member, so this needs all of them.
+	// Any step may complete an upgrade, create a cluster or remove a member, so these need all of them.
+	ifReady(refuseCompletionWithLimit),
 	empty_hosts/* blockEmptyHosts */.k,
 	// Advice for adopted members comes last, because it completes the findings and warnings of every step.
 	(plan, _, observed) => (0,hidden_edits/* withHiddenEdits */.s)(plan, observed),
@@ -8333,7 +8499,7 @@ const planToTheEnd = (inputs, first, options) => {
 		asked = (0,tls_steps/* inputsAfterTlsStep */.lG)(asked, target, forecast);
 		const next = planNextStep(asked, forecast, options);
 		if (next.plan.kind === 'blocked') {
-			return steps.some(isRepair)
+			return steps.some(isRepair) && !steps.some(({ plan }) => plan.completesUpgrade)
 				? withExpectedRefusal(joinSteps(steps), next.plan)
 				: refusalOfLaterStep(next.plan, steps);
 		}
@@ -8381,7 +8547,7 @@ const joinSteps = ([first, ...following]) => {
 		const previous = (following[index - 1] ?? first).target;
 		// The summary of a step names the waypoints that follow it.
 		const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target));
-		const summary = isNamed && !plan.rollout ? (0,upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
+		const summary = isNamed && !plan.rollout ? (0,release_upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
 		if (!isNamed)
 			summaries.push(summary, ...(plan.followedBy ?? []));
 		return { ...firstStep(plan, target), summary };
@@ -8448,26 +8614,28 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /* harmony export */   ui: function() { return /* binding */ copiedFileChanges; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39606);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(729);
-/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67208);
-/* harmony import */ var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(96881);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
-/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(35878);
-/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(61114);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(93752);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(729);
+/* harmony import */ var _etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(67208);
+/* harmony import */ var _checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(96881);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48720);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98872);
+/* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35878);
+/* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(61114);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(93752);
+
 
 
 
@@ -8491,9 +8659,9 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 const planSetup = (desired, observed, joiner) => {
 	const { member, joinFlags, now } = joiner;
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
-	const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .chooseModelMember */ .vI)(desired, observed.hosts);
-	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP)(host))
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .chooseModelMember */ .vI)(desired, observed.hosts);
+	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
 		return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
 	if (desired.layout.adopted === undefined)
 		return undefined;
@@ -8501,7 +8669,7 @@ const planSetup = (desired, observed, joiner) => {
 		const problem = `no member runs as ${desired.layout.serviceName}.service, whose files it would get`;
 		return { findings: [{ kind: 'no-model', problem, next: 'list a running member first in hosts' }] };
 	}
-	const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .layoutForNewMember */ .EM)(desired, model, member);
+	const layout = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .layoutForNewMember */ .EM)(desired, model, member);
 	const request = {
 		desired,
 		model,
@@ -8509,23 +8677,23 @@ const planSetup = (desired, observed, joiner) => {
 		host,
 		layout,
 		now,
-		flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
+		flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
 	};
-	const folders = foldersForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .fileFolders */ .gT)(model.host));
-	const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .planFilesOfBlankHost */ .Wu)(request, folders);
+	const folders = foldersForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileFolders */ .gT)(model.host));
+	const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, folders);
 	return {
-		setup: { layout, folders, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .forecastOfNewHost */ .b_)(request, copy) },
+		setup: { layout, folders, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .forecastOfNewHost */ .b_)(request, copy) },
 		findings: [
-			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .blankHostFindings */ .VA)(request),
-			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .unbindableFindings */ .Zf)(member, host, request.flags),
+			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .blankHostFindings */ .VA)(request),
+			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .unbindableFindings */ .Zf)(member, host, request.flags),
 			...missingUserFindings(desired, observed, copy),
 		],
 	};
 };
 const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) => {
 	const pair = pairs.find(({ certificate }) => certificate.path === etcdctlPair?.CERT);
-	const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_15__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
+	const name = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_16__/* .commonNameIn */ .cp)(pair?.request.subject ?? []);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(users?.isOn && etcdUser === undefined && name !== '' && !users.names.includes(name), {
 		kind: 'new-name-without-root',
 		problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}, which is not an etcd user, so this action would be locked out there`,
 		next: `first deploy without this host, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}: { root: true } in users; or set etcd-user and etcd-password`,
@@ -8533,16 +8701,16 @@ const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) =>
 };
 const foldersForNewMember = (model, layout, more) => {
 	const { serviceUser, adopted } = layout;
-	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .dataFolders */ .ij)(layout);
-	return (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .withParents */ .M2)([...data, ...more.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
-		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .pathFactAt */ .de)(model?.host, path);
+	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .dataFolders */ .ij)(layout);
+	return (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .withParents */ .M2)([...data, ...more.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
+		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path);
 		const usual = data.includes(path)
 			? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
 			: { path, mode: '755', owner: 'root', group: 'root' };
 		// The parent of a WAL directory may be shared with other programs.
 		const isEtcds = path === layout.dataDir ||
 			(data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser);
-		return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
+		return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
 	});
 };
 const planJoinUnderExistingUnit = (desired, observed, joiner) => {
@@ -8552,15 +8720,15 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 	// An interrupted run may have left the drop-in.
 	const units = host.adopted.units.filter(({ path }) => path !== paths.dropIn);
 	const adopted = { ...host.adopted, units };
-	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .startOf */ .GH)({ ...host, adopted })
+	const unitText = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)({ ...host, adopted })
 		.units.map(({ text }) => text)
 		.join('\n');
-	const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainValue */ .YJ)(value));
+	const canOverride = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .startsEtcd */ .eR)(host) && joinFlags.every(({ value }) => (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainValue */ .YJ)(value));
 	const firstStart = canOverride
-		? (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .renderFirstStart */ .r4)({ unitText, config: override.config ?? config, layout }, joinFlags, paths.settings)
+		? (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_5__/* .renderFirstStart */ .r4)({ unitText, config: override.config ?? config, layout }, joinFlags, paths.settings)
 		: undefined;
 	const reasons = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!firstStart, 'its list of members cannot be overridden'),
 		...whyFilesCannotJoin(desired, observed, host, joiner),
 	];
 	const findings = reasons.map((why) => ({
@@ -8573,35 +8741,38 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 };
 const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
 	const { layout, peerCaPem } = host.adopted;
-	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .nextStartSettings */ .rN)(host);
+	const settings = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .nextStartSettings */ .rN)(host);
 	const version = host.binaries.etcd?.version ?? '';
 	const name = settings.get('name') ?? 'default';
 	const certificate = host.files.peerCertificate;
 	const isOfCluster = cluster &&
-		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
+		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
 			host.dataOf?.clusterId === cluster.clusterId ||
-			(0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_13__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
+			(0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_14__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
 			namesOnlyItself(settings, member));
-	const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
+	const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
 	const reasons = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!isOfCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(version === '' || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_19__/* .minorOf */ .Hs)(release.version), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!isOfCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(version === '' ||
+			((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(release.version) && !wasUpgradedFrom(release.version, host)), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(/^(?:1|t|true)$/i.test(settings.get('force-new-cluster') ?? ''), 'it sets force-new-cluster'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .usesDiscovery */ .vF)(host), 'it finds its peers by discovery'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
 			!settings.get('peer-cert-file') &&
-			cluster?.members.some(({ peerUrls }) => !peerUrls.some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)), 'it has no certificate for peers, and they use TLS'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
+			cluster?.members.some(({ peerUrls }) => !peerUrls.some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)), 'it has no certificate for peers, and they use TLS'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)(member.peerUrl) &&
 			model &&
-			(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isPlainUrl */ .Aj)(model.member.peerUrl) &&
+			(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isPlainUrl */ .Aj)(model.member.peerUrl) &&
 			!hasPeerCertificate(model.host), 'it uses TLS for peers, and they have no certificate'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_11__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
-		...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(certificate && !(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .isCertificateValidFor */ .RS)({ ...member, address }, certificate.text, peerCaPem, now), `${certificate?.path} is not valid for ${member.peerUrl}`),
+		...Object.values(layout.adopted?.files ?? {}).flatMap(({ path, mode }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(path !== '' && mode === '', `there is no ${path}`)),
 	];
 	return [...new Set(reasons)];
 };
-const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_20__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), 'peer-cert-file')) || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_8__/* .startFlagsOf */ .VP)(host), 'peer-auto-tls');
+const wasUpgradedFrom = (release, { binaries, adopted }) => (0,_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .readDropIn */ .zO)(adopted.override.unitText ?? '').program !== undefined &&
+	(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .compareMinors */ .I2)(binaries.etcd?.version ?? '', release) === 1;
+const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .startFlagsOf */ .VP)(host), 'peer-cert-file')) || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .startFlagsOf */ .VP)(host), 'peer-auto-tls');
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
 const setupDifferences = ({ release }, { name }, { layout, copy }) => {
 	const listed = (files) => files.map(({ path }) => path).join(', ');
@@ -8627,28 +8798,28 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
 	member: name,
 	path,
 	before: '',
-	after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_6__/* .sha256 */ .sc)(content),
+	after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__/* .sha256 */ .sc)(content),
 	diff: [],
 }));
 const unprovenMemberFindings = (observed, members) => members.flatMap((member) => {
-	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
 	const { cluster } = observed;
-	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl);
 	if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId))
 		return [];
 	return {
 		kind: 'member-not-proven',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
-		problem: `the data in ${adopted.layout.dataDir} does not show that it is the member at ${member.peerUrl} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__/* .clusterNamed */ .Q)(cluster?.clusterId)}`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_8__/* .aboutMembers */ .zp)(member.name),
+		problem: `the data in ${adopted.layout.dataDir} does not show that it is the member at ${member.peerUrl} of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster?.clusterId)}`,
 		next: 'check its line in hosts, and choose the cluster with service-name or peer-port',
 	};
 });
 const wildcardWarnings = ({ hosts }, { joining }) => joining.flatMap(({ member }) => {
 	const host = hosts.find((one) => one.member === member.name);
 	const isBlank = host !== undefined && host.service.unit === undefined;
-	if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_17__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .reachableAddresses */ .cF)(member, host).length > 0)
+	if (!isBlank || (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .isIpAddress */ .oX)(member.address) || (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .reachableAddresses */ .cF)(member, host).length > 0)
 		return [];
-	const narrower = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_12__/* .boundAddresses */ .Jk)(one).length > 0);
+	const narrower = hosts.find((one) => (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .boundAddresses */ .Jk)(one).length > 0);
 	const why = host.addressesOfName
 		? `${member.address} is not one of the network addresses of its host there (see /etc/hosts)`
 		: 'hosts gives it by a name, and etcd listens only at IP addresses';
@@ -8660,12 +8831,12 @@ const membershipWarnings = (observed, change) => {
 	const [{ hosts }, { joining, leaving }] = [observed, change];
 	const isBlank = ({ name }) => !hosts.some(({ member, adopted }) => member === name && adopted);
 	const wildcards = wildcardWarnings(observed, change);
-	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .isAdopted */ .YP))
+	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP))
 		return wildcards;
 	const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((place) => member !== 'etcd' && place?.includes(member)));
 	return [
 		...wildcards,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
 		...joining
 			.filter(({ member }) => isBlank(member))
 			.map(({ member: { name, peerUrl }, replaces }) => replaces
@@ -9723,39 +9894,43 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /* harmony export */   v: function() { return /* binding */ planMembers; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(49427);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(49427);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(99422);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(84688);
-/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(23623);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
-/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(5792);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(51075);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(30612);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_28__ = __webpack_require__(77913);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(75480);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48720);
-/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(59854);
-/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58699);
-/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(32459);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(87452);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_29__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_32__ = __webpack_require__(80572);
-/* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(19691);
-/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(18860);
-/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(49689);
-/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(47712);
-/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(91455);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(93752);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_33__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(99422);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(84688);
+/* harmony import */ var _change_quorum_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(23623);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
+/* harmony import */ var _checks_database_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(5792);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(51075);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(30612);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_30__ = __webpack_require__(77913);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(75480);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48720);
+/* harmony import */ var _release_downgrade_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(59854);
+/* harmony import */ var _release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(66128);
+/* harmony import */ var _stages_change_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(58699);
+/* harmony import */ var _stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(32459);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(87452);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_31__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_34__ = __webpack_require__(80572);
+/* harmony import */ var _steps_waypoints_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(19691);
+/* harmony import */ var _unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__ = __webpack_require__(18860);
+/* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(49689);
+/* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(47712);
+/* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(91455);
+/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(93752);
+
+
 
 
 
@@ -9796,52 +9971,52 @@ const memberChangeFindings = (desired, observed, { staying, joining, leaving, fi
 	return [
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
-		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), observed, member)),
-		...(coming.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member).adopted)
+		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member)),
+		...(coming.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).adopted)
 			? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
 			: []),
-		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_11__/* .linkFindings */ .To)({ ...desired, members: old }, observed, new Map()),
-		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed),
-		...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_6__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), observed, member, {
+		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: old }, observed, new Map()),
+		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
+		...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member, {
 			expectsFiles: (replaces ?? added) !== undefined,
 		})),
 		...staying.flatMap((member) => localPeerFindings(observed, member, coming)),
-		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_6__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
-		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_24__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
+		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
+		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_26__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
 		...takenNameFindings(coming, leaving),
-		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_16__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
+		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_17__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
 		...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
 	];
 };
 const quorumFindings = ({ cluster }, change) => {
-	const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
+	const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
 	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
-	const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_27__/* .quorumOf */ .NI)(voters)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(down.length > 0 && left < quorum, {
+	const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_29__/* .quorumOf */ .NI)(voters)];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(down.length > 0 && left < quorum, {
 		kind: 'too-few-voters-to-replace',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(...down),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(...down),
 		problem: `${down.length === 1 ? 'is' : 'are'} down or without data, which leaves ${left} of ${voters} voters: fewer than the quorum of ${quorum}, without which no member can be replaced`,
 		next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
 	});
 };
 const localPeerFindings = (observed, member, coming) => {
-	if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_14__/* .isLocalUrl */ .Lr)(peerUrl)))
+	if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
-	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isClosedToPeers */ .T)([member], observed);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_14__/* .isLocalUrl */ .Lr)(member.peerUrl), {
+	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isClosedToPeers */ .T)([member], observed);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(awaitsRestart || (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(member.peerUrl), {
 		kind: 'peer-url-is-local',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
 		problem: 'accepts peers only on loopback, where new members cannot reach it',
 		next: 'set listen-peer-urls and initial-advertise-peer-urls in its settings to an address of its host, restart it, and give etcdctl member update the same URL',
 	});
 };
 const stayingMemberFindings = (desired, observed, member) => {
-	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
+	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member);
 	const { activeState } = host.service;
 	const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
-	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_10__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
+	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
 	if (activeState === 'active' && answers)
 		return foreignData;
 	return [
@@ -9850,18 +10025,18 @@ const stayingMemberFindings = (desired, observed, member) => {
 			kind: 'member-down',
 			about,
 			problem: `${activeState === 'active' ? 'does not answer at its client URL' : `its service is ${activeState}`}, and members are changed only while all that stay are healthy`,
-			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
-			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_7__/* .differentCaCause */ .Pn)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .desiredFor */ .ER)(desired, member), host, observed.hosts),
+			next: `check its journal and start it (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`}); if its disk is permanently lost, empty its data directory to have the member replaced`,
+			...(0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_8__/* .differentCaCause */ .Pn)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), host, observed.hosts),
 			down: true,
 		},
 	];
 };
 const trustFindings = (desired, observed, member, remedy) => {
-	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
-	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(distrusted.length > 0, {
+	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member);
+	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
 		problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
 		...remedy,
 	});
@@ -9877,8 +10052,8 @@ const adviceOnNewCa = (old, joining) => {
 	const names = listed.map(({ member }) => member.name).join(' and ');
 	const consents = [
 		'prune',
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
 	];
 	const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
 		`if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`;
@@ -9898,10 +10073,10 @@ const joinReleaseFindings = (desired, asked) => {
 		return [];
 	const begin = `new members begin with ${version}, which the others run`;
 	return [
-		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_21__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
+		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
 			kind: 'archive-of-other-release',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutInput */ .qj)('archive'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutInput */ .qj)('archive'),
 			problem: `contains etcd ${asked}, but ${begin}`,
 			next: 'write {version} in its name, or change the release in a run of its own',
 		}),
@@ -9916,8 +10091,8 @@ const planMembers = (asked, observed, change, now) => {
 	const oldHosts = observed.hosts.filter(({ member }) => old.includes(member));
 	const runs = runningRelease(asked, { ...observed, hosts: oldHosts });
 	if (!runs.ok)
-		return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)('version is not set, and the members run different releases', runs));
-	const target = targetForNewMembers(asked, runs.release.version, oldHosts, now);
+		return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', runs));
+	const target = targetForNewMembers(asked, versionForNewMembers(asked, observed, change, runs.release.version), oldHosts, now);
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
 	const desired = layouts.length === 0
@@ -9925,27 +10100,27 @@ const planMembers = (asked, observed, change, now) => {
 		: { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } };
 	const findings = [
 		...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
-		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .aboutMembers */ .zp)(member.name), findings)),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
+		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name), findings)),
 	];
 	if (findings.length > 0)
-		return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
+		return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
 	const cluster = observed.cluster;
 	const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
-	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .copiedFileChanges */ .ui)(member, setup));
+	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .copiedFileChanges */ .ui)(member, setup));
 	const warnings = [
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .membershipWarnings */ .iG)(observed, change),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .membershipWarnings */ .iG)(observed, change),
 		...staying
-			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member))
-			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_22__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_30__/* .keepsOtherLayout */ .H)(desired, host))),
+			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member))
+			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .keepsOtherLayout */ .H)(desired, host))),
 	];
 	const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
 		member: name,
-		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, { name }),
+		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, { name }),
 		leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
 	}));
-	const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_17__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(leaders));
-	const description = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__/* .describeMembershipChange */ .WC)(cluster.members, change);
+	const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(leaders));
+	const description = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__/* .describeMembershipChange */ .WC)(cluster.members, change);
 	return {
 		desired,
 		plan: {
@@ -9954,19 +10129,19 @@ const planMembers = (asked, observed, change, now) => {
 			units: firstStarts.map(({ unit }) => unit),
 			...(files.length > 0 && { files }),
 			...(warnings.length > 0 && { warnings }),
-			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_19__/* .stagesFor */ .vP)({
-				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_18__/* .NO_WORK */ .I,
+			stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_21__/* .stagesFor */ .vP)({
+				..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_20__/* .NO_WORK */ .I,
 				desired,
 				observed,
 				skipsVerdict: true,
 				snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
 				membership: { ...change, firstStarts },
 			}),
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_15__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
-				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_12__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member))),
-				...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_28__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_26__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
+				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
+				...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
 	};
@@ -9977,34 +10152,51 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 		...leaving.flatMap(({ id, up }) => (up ? [] : id)),
 	];
 	const present = observed.cluster.members.filter(({ id }) => !absent.includes(id));
-	return (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_25__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, turn) => {
+	return (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, turn) => {
 		const joiner = { ...joining[turn], joinFlags };
-		return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
+		return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_29__/* .hostOf */ .w)(observed, member);
+	const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member);
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...seen, process: undefined } : seen;
 	if (setup) {
 		const unit = { member: member.name, settled: '', setup };
-		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_23__/* .setupDifferences */ .My)(desired, member, setup) };
+		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .setupDifferences */ .My)(desired, member, setup) };
 	}
 	const kept = new Map(joinFlags.map(({ name, value }) => [name, value]));
-	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal });
+	const render = (requiresWal) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .renderUnit */ .Bl)(desired, member, { kept, requiresWal });
 	const unit = { member: member.name, firstStart: render(false), settled: render(true) };
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_13__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
+	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
 	return { member, host, unit, differences };
 };
 const runningRelease = (asked, observed) => {
 	const { release } = asked;
-	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_31__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_32__/* .servedVersion */ .aw)(host, observed.cluster)));
-	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_33__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
-		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_21__/* .releaseOfCluster */ .bY)({ ...asked, release: { ...release, version: '' } }, observed)
+	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .servedVersion */ .aw)(host, observed.cluster)));
+	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
+		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .releaseOfCluster */ .bY)({ ...asked, release: { ...release, version: '' } }, observed)
 		: { ok: true, release: { ...release, version }, logLine: '' };
 };
+const versionForNewMembers = (asked, observed, { joining }, runs) => {
+	const { release, stopAfter } = asked;
+	if (joining.length === 0 || release.version === '')
+		return runs;
+	const { minor, isAssumed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__/* .oldestAcceptedMinor */ .U7)(asked, observed);
+	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(release.version) === minor && !isAssumed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .isDowngradeEnabled */ .tc)(observed);
+	const patches = joining
+		.filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
+		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member)))
+		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runs));
+	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({
+		from: [runs, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
+		to,
+		flags: [],
+	}).ok;
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)([runs, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
+};
 const targetForNewMembers = (asked, version, oldHosts, now) => {
-	const [certificates = asked.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_20__/* .caChangeSteps */ .k)(asked, oldHosts, now) ?? [];
+	const [certificates = asked.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(asked, oldHosts, now) ?? [];
 	return { ...asked, certificates, release: { ...asked.release, version } };
 };
 
@@ -12617,7 +12809,8 @@ const digestedContents = (plan, { asked, hosts }) => {
 	const laterStages = (plan.steps ?? []).slice(1).flatMap((step) => step.stages);
 	const addsUnit = stages.some(({ items }) => items.some((item) => 'act' in item && item.act === 'write-unit'));
 	return {
-		...(asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
+		// It can refuse a restore, but never changes its work.
+		...(asked.operation === 'deploy' && asked.stopAfter !== undefined && { stopAfter: asked.stopAfter }),
 		// The name of a unit is not in its text.
 		...(addsUnit && { serviceName: asked.layout.serviceName }),
 		...((0,planners/* certifiedIn */.p8)(stages).length > 0 && { certificates: certificateContents(asked) }),
@@ -12828,6 +13021,7 @@ const observedAfter = (observed, step) => {
 		refused: refused.filter((refusal) => !switchesOff && !refusal.members.some((name) => certified.includes(name))),
 		upgrade: upgradeFactsAfter(upgrade, cluster, step),
 		...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
+		...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
 		...(observed.networks && { networks: observed.networks }),
 		...(observed.v2Keys && { v2Keys: observed.v2Keys }),
 		...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
@@ -14609,8 +14803,8 @@ var cluster_desired = __webpack_require__(90672);
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/host/facts.ts
 var facts = __webpack_require__(38001);
-// EXTERNAL MODULE: ./src/observe/observe.ts + 6 modules
-var observe = __webpack_require__(8174);
+// EXTERNAL MODULE: ./src/observe/observe.ts + 7 modules
+var observe = __webpack_require__(80730);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var locate_search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
@@ -14923,4 +15117,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9d2865cb5f2999e86e06fa706653a152cb2e98f0f6e0eb027bf024bbd032e42c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');

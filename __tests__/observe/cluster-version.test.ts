@@ -1,0 +1,51 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import type { ClusterObserved } from '../../src/cluster/observed.js'
+import { observeClusterVersion } from '../../src/observe/cluster-version.js'
+import { SNAPSHOT } from '../etcd/snapshot.fixture.js'
+import { localSession, SHELLS } from '../host/local-session.js'
+import { ownFolder } from '../host/private-directory.js'
+import { siteOf } from '../host/site.js'
+import { cluster } from '../plan/change/worlds.js'
+import * as w from '../plan/world.js'
+
+const WITH_SILENT_MEMBER: ClusterObserved = { ...cluster, statuses: cluster.statuses!.slice(1) }
+
+let folder: string
+beforeEach(() => (folder = ownFolder('cluster-version-')))
+afterEach(() => rmSync(folder, { recursive: true, force: true }))
+
+/** Returns a host whose real database has this cluster version. */
+const hostWith = (version: string) => {
+  const dataDir = join(folder, version)
+  mkdirSync(join(dataDir, 'member/snap'), { recursive: true })
+  const database = SNAPSHOT.toString('latin1').replaceAll('clusterVersion3.5.0', `clusterVersion${version}`)
+  writeFileSync(join(dataDir, 'member/snap/db'), database, 'latin1')
+  const member = w.members[0]!
+  return { member, host: w.runningHost(member), site: siteOf(localSession(SHELLS[0]!.argv), { dataDir }) }
+}
+
+describe('the observed cluster version', () => {
+  it('is not read while all members answer', async () =>
+    expect(await observeClusterVersion([hostWith('3.5.0')], cluster, [])).toBeUndefined())
+
+  it('comes from the metrics if a member does not answer', async () => {
+    const metrics = [undefined, { peers: [], clusterVersion: '3.4.0' }]
+    expect(await observeClusterVersion([hostWith('3.5.0')], WITH_SILENT_MEMBER, metrics)).toBe('3.4.0')
+  })
+
+  it('is the newest in the databases if there are no metrics', async () =>
+    expect(await observeClusterVersion(['3.5.0', '3.4.0'].map(hostWith), undefined, [])).toBe('3.5.0'))
+
+  it('is read from a database only if a member has lost its data', async () => {
+    const hosts = w.members.map((member) => ({ ...hostWith('3.5.0'), member, host: w.runningHost(member) }))
+    expect(await observeClusterVersion(hosts, WITH_SILENT_MEMBER, [])).toBeUndefined()
+    expect(await observeClusterVersion(hosts.slice(1), WITH_SILENT_MEMBER, [])).toBe('3.5.0')
+  })
+
+  it('is unknown while it is 3.0', async () => {
+    const metrics = [{ peers: [], clusterVersion: '3.0.0' }]
+    expect(await observeClusterVersion([hostWith('3.0.0')], WITH_SILENT_MEMBER, metrics)).toBeUndefined()
+  })
+})

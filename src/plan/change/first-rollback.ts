@@ -1,0 +1,95 @@
+/*
+ * The way back from a paused minor upgrade whose last old members are lost or leave. etcd adds no member
+ * while a voter is down (server/etcdserver/server.go, mayAddMember), and removing them first would complete
+ * the upgrade. So one upgraded member returns to the old version first, and keeps the cluster version there.
+ */
+import { quorumOf } from '../../cluster/member.js'
+import type { Observed } from '../../cluster/observed.js'
+import { countVoters } from '../../cluster/status/answers.js'
+import type { TargetState } from '../../cluster/target.js'
+import { judgeUpgrade } from '../../etcd/releases/upgrade.js'
+import { blockedIfAny } from '../blocked.js'
+import { judgeTrust } from '../certificates/trust.js'
+import { downtimeFindings } from '../downtime.js'
+import { withSubject } from '../findings.js'
+import { aboutMembers, type Plan, summaryOf } from '../plan.js'
+import { untranslatedFlagFindings } from '../release/downgrade.js'
+import { releaseFinding } from '../release/upgrade.js'
+import { snapshotBeforeRoll, snapshotMember } from '../stages/change.js'
+import { NO_WORK } from '../stages/planned-work.js'
+import { stagesFor } from '../stages/planners.js'
+import { memberChange } from './member.js'
+import { judgeReadiness } from './quorum.js'
+
+/** Returns the names of the voters that answer. */
+export const servingVoters = ({ cluster }: Observed): readonly string[] =>
+  (cluster?.statuses ?? [])
+    .map(({ member }) => member)
+    .filter((member) => !cluster?.members.some(({ name, isLearner }) => name === member && isLearner))
+
+const votersOf = (observed: Observed) => {
+  const voters = countVoters(observed.cluster?.members ?? [])
+  return { voters, quorum: quorumOf(voters), up: servingVoters(observed).length }
+}
+
+/** Checks whether the members that are down leave no vote to spare for a restart. */
+export const restartStopsWrites = (observed: Observed): boolean => {
+  const { up, quorum } = votersOf(observed)
+  return up <= quorum
+}
+
+/** Plans or refuses to roll back the first member of `desired`, which has only the members that serve. */
+export const planFirstRollback = (desired: TargetState, observed: Observed, now: Date): Plan => {
+  const trust = judgeTrust(desired, observed.hosts, now)
+  const all = desired.members.map((member) => memberChange(desired, observed, member, { trust, now }))
+  const [first, ...others] = all
+  // Everything else waits until all members are up.
+  const parts = new Map([...first!.parts].filter(([part]) => part === 'release' || part === 'unit'))
+  const change = { ...first!, parts, renew: [], correct: [], tools: [] }
+  const { name } = change.member
+  const to = desired.release.version
+  const from = all.map(({ member, version }) => ({ member: member.name, version }))
+  // The member that is about to be removed still counts for etcd.
+  const release = judgeUpgrade({ from: [...from, { member: '', version: to }], to, flags: [] })
+  const snapshotOn = snapshotMember(desired, [change], true)
+  const readiness = judgeReadiness(desired, observed, [change], { snapshotOn, rolls: 1 })
+  const { voters, quorum, up } = votersOf(observed)
+  const stopsWrites = restartStopsWrites(observed)
+  const refusal = blockedIfAny(`${name} must return to ${to} before any member is removed, and cannot now`, [
+    ...withSubject(aboutMembers(name), change.findings),
+    ...(release.ok ? [] : [releaseFinding(release)]),
+    ...untranslatedFlagFindings(desired, [change]),
+    ...readiness.findings,
+    ...downtimeFindings(desired.roll, { members: [name], voters, up, cause: 'must be restarted' }),
+  ])
+  if (refusal) return refusal
+  const work = {
+    upgrade: { from, to, minor: false },
+    rollout: { updated: [], remaining: others.map(({ member }) => member.name) },
+  }
+  const { clusterId } = observed.cluster!
+  const effect = stopsWrites ? 'writes stop for as long as the restart takes' : `quorum ${quorum} held`
+  return {
+    kind: 'ready',
+    clusterId,
+    ...work,
+    ...summaryOf(clusterId, `roll ${name} back to ${to}, so that the upgrade stays reversible`),
+    stages: stagesFor({
+      ...NO_WORK,
+      ...work,
+      desired,
+      observed,
+      changes: [change],
+      snapshotOn: snapshotBeforeRoll(snapshotOn),
+      skipsVerdict: true,
+    }),
+    units: [{ member: name, settled: change.unit, ...change.override }],
+    quorum: {
+      voters,
+      quorum,
+      tolerance: up - quorum,
+      note: `${up} of ${voters} voters up, 1 more down: ${effect}`,
+    },
+    notes: readiness.notes,
+  }
+}

@@ -1,0 +1,108 @@
+/** What a run may do about the point of no return of a minor upgrade (release/point-of-no-return.ts). */
+import type { Desired } from '../../cluster/desired.js'
+import type { Observed } from '../../cluster/observed.js'
+import { compareMinors, minorOf } from '../../cluster/version.js'
+import { blocked } from '../blocked.js'
+import { planFirstRollback, restartStopsWrites, servingVoters } from '../change/first-rollback.js'
+import { membersWithOutdatedList } from '../members/outdated-list.js'
+import {
+  aboutInput,
+  aboutMembers,
+  type CompletedUpgrade,
+  type Plan,
+  type ReadyPlan,
+  stepsIn,
+} from '../plan.js'
+import {
+  completedUpgrades,
+  describeEffect,
+  isLimited,
+  limitPassedFinding,
+  upgradeCompletedBy,
+} from '../release/point-of-no-return.js'
+import { finalStep, interimStep, type PlanFor } from '../step.js'
+import { type Change, planPhase, runState, withFlagsKept } from './phase.js'
+
+/**
+ * Marks a step that completes a minor upgrade. If the deploy asks for the older version, it gets a step that
+ * keeps the way back open instead, or a refusal. Without `version`, it must choose while both ways are open.
+ */
+export const withPointOfNoReturn = (
+  step: PlanFor,
+  asked: Desired,
+  observed: Observed,
+  now: Date,
+): PlanFor => {
+  const { plan, target } = step
+  const upgrade = plan.kind === 'ready' && upgradeCompletedBy({ ...plan, target }, observed)
+  if (!upgrade) return step
+  const marked = { ...step, plan: { ...plan, completesUpgrade: upgrade } }
+  const { version } = asked.release
+  if (asked.operation !== 'deploy' || mayBeRolledBackFirst(observed)) return marked
+  if (version === '')
+    return canRollBack(upgrade, observed)
+      ? finalStep(refusalWithoutVersion(upgrade, observed), asked)
+      : marked
+  if (compareMinors(version, upgrade.to) >= 0) return marked
+  const rollback =
+    canRollBack(upgrade, observed) &&
+    minorOf(version) === upgrade.from &&
+    planPhase({ plan: rollBackFirst, owns: ['release'] }, runState(asked, observed, { now }))
+  return rollback || finalStep(refusalOfOldVersion(upgrade, version), asked)
+}
+
+/** A host may still roll back the change of an earlier run. The plan that follows that is checked. */
+const mayBeRolledBackFirst = ({ hosts }: Observed): boolean => hosts.some(({ unconfirmed }) => unconfirmed)
+
+/** A restart needs a quorum to return to, and members that agree on who belongs to it. */
+const canRollBack = ({ removed, isAssumed }: CompletedUpgrade, observed: Observed): boolean =>
+  removed.length > 0 &&
+  !isAssumed &&
+  observed.cluster?.statuses?.some(({ isLeader }) => isLeader) === true &&
+  membersWithOutdatedList(observed).length === 0
+
+const rollBackFirst: Change = (input) => {
+  const { target, observed, now } = input
+  const members = target.members.filter(({ name }) => servingVoters(observed).includes(name))
+  const desired = withFlagsKept({ ...target, members }, input)
+  return interimStep(planFirstRollback(desired, observed, now), desired)
+}
+
+const undoAdvice = ({ from }: CompletedUpgrade, observed: Observed): string =>
+  `deploy the previous ${from} version without stop-after${restartStopsWrites(observed) ? ', and with allow-downtime' : ''}`
+
+const refusalWithoutVersion = (upgrade: CompletedUpgrade, observed: Observed): Plan =>
+  blocked('version is not set, and an upgrade is staged or unfinished', {
+    findings: [
+      {
+        kind: 'version-ambiguous',
+        about: aboutMembers(...upgrade.removed),
+        problem: `would be removed, which ${describeEffect(upgrade)}`,
+        next: `to complete the upgrade, deploy version ${upgrade.to} without stop-after; to undo it, ${undoAdvice(upgrade, observed)}`,
+        advice: { set: { version: upgrade.to, 'stop-after': '' } },
+      },
+    ],
+  })
+
+const refusalOfOldVersion = (upgrade: CompletedUpgrade, version: string): Plan =>
+  blocked(`the members cannot return to ${version}`, {
+    findings: [
+      {
+        kind: 'release-unreachable',
+        about: aboutInput('version'),
+        problem: `is ${version}, but this run ${describeEffect(upgrade)}`,
+        next: `to continue on ${minorOf(upgrade.to)}, deploy version ${upgrade.to} without stop-after; to return to ${version}, restore a snapshot with that version (docs/restore.md)`,
+        advice: { set: { version: upgrade.to, 'stop-after': '' } },
+      },
+    ],
+  })
+
+/** Refuses a run that would complete a minor upgrade in spite of `stop-after`. */
+export const refuseCompletionWithLimit = (plan: ReadyPlan, asked: Desired, observed: Observed): Plan => {
+  const [upgrade] = completedUpgrades(stepsIn(plan))
+  if (upgrade === undefined || !isLimited(asked, observed) || mayBeRolledBackFirst(observed)) return plan
+  const undo = canRollBack(upgrade, observed) ? undoAdvice(upgrade, observed) : undefined
+  return blocked('this change cannot be rolled out in stages', {
+    findings: [limitPassedFinding(upgrade, asked.release.version, undo)],
+  })
+}
