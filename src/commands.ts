@@ -14,7 +14,11 @@ export const runCommandLine = async (commandLine: CommandLine): Promise<void> =>
   } else if (asksFor === 'init') {
     const { init } = await import(/* webpackChunkName: "init" */ './init/init.js')
     const { findRoute } = await import(/* webpackChunkName: "terminal" */ './terminal/ssh-route.js')
-    process.exitCode = await init(commandLine, (read) => findRoute(read, process.env))
+    const { findLoginForInit } = await import(/* webpackChunkName: "terminal" */ './terminal/find-keys.js')
+    process.exitCode = await init(commandLine, {
+      findRoute: (read) => findRoute(read, process.env),
+      findLogin: findLoginForInit,
+    })
   } else if (asksFor === 'completion') process.stdout.write(clusterNamesToComplete(process.env))
   else await main(commandLine)
 }

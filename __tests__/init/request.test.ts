@@ -14,6 +14,7 @@ import { afterAll, describe, expect, it, onTestFinished } from 'vitest'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { writeNewFiles } from '../../src/init/files.js'
 import { readInitRequest } from '../../src/init/request.js'
+import { findLoginForInit } from '../../src/terminal/find-keys.js'
 import { findRoute } from '../../src/terminal/ssh-route.js'
 import { openSshKey } from '../ssh/keys.js'
 import { answering } from './answers.js'
@@ -26,14 +27,16 @@ symlinkSync(join(home, 'repo/sub'), join(home, 'link'))
 symlinkSync(join(home, 'nowhere'), join(home, 'dangling'))
 afterAll(() => rmSync(home, { recursive: true }))
 
+const env = { HOME: home, PATH: process.env['PATH'] }
 const FLAGS = ['--hosts=192.0.2.1', `--ssh-private-key=@${home}/key`]
 const request = (words: readonly string[], dialog = answering()) =>
   readInitRequest(parseProgramArguments(['init', ...words]), {
-    env: { HOME: home },
+    env,
     cwd: join(home, 'repo/sub'),
     dialog,
     keepSecret: () => {},
-    findRoute: (read) => findRoute(read, { HOME: home, PATH: process.env['PATH'] }),
+    findRoute: (read) => findRoute(read, env),
+    findLogin: findLoginForInit,
   })
 
 describe('reading the flags and answers for init', () => {
@@ -67,11 +70,11 @@ describe('reading the flags and answers for init', () => {
   it('needs no SSH key, with or without a terminal', async () => {
     const flags = ['--hosts=192.0.2.1', '--cluster=main', '--ssh-user=root']
     for (const dialog of [answering(), answering(['none', ...Array<string>(9).fill('')])])
-      expect((await request(flags, dialog)).given['ssh-private-key']).toBe('')
+      expect((await request(flags, dialog)).given['ssh-private-key']).toBeUndefined()
   })
 
-  it('lists all missing flags if there is no terminal', async () => {
-    await expect(request([])).rejects.toThrow(/- --hosts .*\n- --ssh-private-key/)
+  it('asks for --hosts if there is no terminal', async () => {
+    await expect(request([])).rejects.toThrow('add --hosts ADDRESS')
   })
 
   it('defaults to paths in the repository, and to an unused directory for keys', async () => {
@@ -126,6 +129,13 @@ describe('reading the flags and answers for init', () => {
     const dialog = answering(['github', 'https://git.example.org/a/b@v1', '', '', ''])
     expect(await request(['eu', ...FLAGS, '--ssh-user=root'], dialog)).toMatchObject({ ci: 'github-review' })
     expect(dialog.shown.join()).toContain('a merge deploys without approval')
+  })
+
+  it('asks for the workflows once, with the default for Gitea, if --uses is a URL', async () => {
+    const dialog = answering(['', '', ''])
+    const flags = ['eu', ...FLAGS, '--ssh-user=root', '--uses=https://git.example.org/a/b@v1']
+    expect(await request(flags, dialog)).toMatchObject({ ci: 'github-review' })
+    expect(dialog.shown.join()).not.toContain('required reviewers')
   })
 
   it('handles pasted lines and dragged file paths as answers', async () => {

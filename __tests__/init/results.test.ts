@@ -81,6 +81,19 @@ it("the next steps after init --ci github-review ask for the branch rule that ex
   )
 })
 
+it.each([
+  ['github.com', /up to date before merging[^]*the check: etcd eu plan\n/],
+  ['gitea', /pull request is outdated[^]*the pattern: etcd eu plan \/ \*\n/],
+] as const)(
+  "the next steps on %s require an updated branch and the plan's check, after the first push",
+  (server, rules) => {
+    const steps = nextSteps({ ...request, server, ci: 'github-review' }, findings(), [])
+    const [before, after] = steps.split('Commit these files')
+    expect(before).not.toMatch(/protect/i)
+    expect(after).toMatch(rules)
+  },
+)
+
 it('init does not overwrite the setup instructions that an earlier run saved', () => {
   const save = () => setupFile(request, findings(), { keys: [], toCommit: [] })
   writeNewFiles([save()])

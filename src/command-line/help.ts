@@ -148,11 +148,11 @@ const initHelp = (): string =>
     ...wrapText(
       // eslint-disable-next-line no-restricted-syntax -- init writes workflows.
       'etcd-deploy init inspects the hosts, describes their cluster in etcd-clusters.yml, and writes GitHub workflows for its plan, deploy, health and backup. For a running cluster, it finds the inputs that describe it. ' +
-        'For hosts without etcd, it also creates a CA and an SSH key. It prints the commands that store the secrets, changes nothing on the hosts, and replaces no file.',
+        'For hosts without etcd, it also creates a CA and an SSH key. It saves the remaining setup steps in a file, changes nothing on the hosts, and replaces no file.',
     ),
     '',
     ...wrapText(
-      'At a terminal, init prompts for missing options, and lets you confirm unknown host keys. Without a terminal, it needs --hosts, a login and known host keys.',
+      'At a terminal, init prompts for missing options, and lets you confirm unknown host keys. Without a terminal, it needs --hosts and known host keys. It logs in as ssh does, with ~/.ssh/config and your agent.',
     ),
     '',
     'Examples:',

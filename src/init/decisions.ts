@@ -1,13 +1,29 @@
+import type { SshTarget } from '../cluster/member.js'
 import type { InputName } from '../inputs/table.js'
+import type { Keyring } from '../ssh/keyring.js'
 
 /** Texts of inputs, by name. An input that is absent has its default. */
 export type InputTexts = Readonly<Partial<Record<InputName, string>>>
+
+/** A jump host or a member's host, as ~/.ssh/config describes it. */
+export interface SshHop {
+  readonly alias: string
+  readonly target: SshTarget
+  readonly identityFiles: readonly string[]
+}
+
+export interface SshLogin {
+  /** The jump hosts in order, then the members' hosts. */
+  readonly stops: readonly SshHop[]
+  readonly keyring: Keyring | undefined
+}
 
 /** Everything that the person has decided, by flags, variables and answers. Paths are absolute. */
 export interface InitRequest {
   readonly given: InputTexts
   /** The files that inputs were read from. */
   readonly inputFiles: InputTexts
+  readonly login?: SshLogin | undefined
   readonly cluster: string
   /** The inputs that it gets from `defaults` in the file. */
   readonly inherited: InputTexts

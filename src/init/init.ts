@@ -7,6 +7,7 @@ import { Failure } from '../failure.js'
 import { planLines } from '../report/lines.js'
 import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
+import { formatTarget } from '../ssh/known-hosts.js'
 import { count, inert } from '../text.js'
 import { type Wrapper, wrapperFor } from '../wrap.js'
 import { Cancelled, terminalPrompt } from './dialog.js'
@@ -16,7 +17,7 @@ import { logInConfirmingHostKeys } from './log-in.js'
 import { clusterNamesIn, describeInRepository } from './repository.js'
 import type { InitRequest } from './decisions.js'
 import { forLogin, parseForSurvey, readInitRequest, type InitEnvironment } from './request.js'
-import { keyFiles, keysAdvice, pathsToCommit, terminalSteps } from './results.js'
+import { ignoredFilesWarning, keyFiles, keysAdvice, pathsToCommit, terminalSteps } from './results.js'
 import { setupFile } from './setup-steps.js'
 import { type Survey, surveyHosts } from './survey.js'
 import { workflowFiles } from './workflows.js'
@@ -26,7 +27,7 @@ const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 } as const
 /** Runs `init` on the streams of this process, and returns the exit status. */
 export const init = async (
   commandLine: CommandLine,
-  findRoute: NonNullable<InitEnvironment['findRoute']>,
+  ssh: Required<Pick<InitEnvironment, 'findRoute' | 'findLogin'>>,
 ): Promise<number> => {
   const { stdin, stdout, stderr, env } = process
   const keeper = makeSecretRegistry()
@@ -40,7 +41,7 @@ export const init = async (
     print: printTo(stderr, wrapErr),
     prompt: isInteractive ? terminalPrompt(stdin, stderr) : undefined,
   }
-  const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute }
+  const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, ...ssh }
   let request: InitRequest | undefined
   try {
     request = await readInitRequest(commandLine, around)
@@ -61,7 +62,11 @@ export const init = async (
  */
 const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment): Promise<string> => {
   const { env, dialog } = around
-  const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env)
+  const { stops = [], keyring } = answers.login ?? {}
+  const inputs = {
+    ...parseForSurvey(forLogin(answers.given, answers.inherited), env),
+    ...(keyring && { keyring }),
+  }
   dialog.print(`Inspecting ${count(inputs.desired.members.length, 'host')} (read-only).`)
   const { sessions, knownHosts, keyType, sudoPassword } = await logInConfirmingHostKeys(inputs, around)
   const request = {
@@ -85,8 +90,17 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment
     request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] })
   writeNewFiles([...toCommit, ...keys, ...(setup ? [setup] : [])], config)
   const hosts = survey.desired.members.map(({ address }) => address)
+  const identityFiles = Object.fromEntries(
+    stops.map((stop) => [formatTarget(stop.target), stop.identityFiles]),
+  )
   writeKeyNote(
-    { hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles },
+    {
+      hosts,
+      user: request.given['ssh-user'],
+      folder: request.keysDir,
+      files: request.inputFiles,
+      identityFiles,
+    },
     env,
     dialog.print,
   )
@@ -96,6 +110,7 @@ const surveyAndWriteFiles = async (answers: InitRequest, around: InitEnvironment
     '',
     'Files to commit:',
     ...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
+    ...(await ignoredFilesWarning(request, [config, ...toCommit])),
     ...keysAdvice(request, survey, setup),
     '',
     terminalSteps(request, survey, clusterNamesIn(config.path).length),

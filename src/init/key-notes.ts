@@ -47,6 +47,11 @@ export interface KeyNote {
   readonly folder: string
   /** The person's own files, which `init` read and did not copy. */
   readonly files: Readonly<Partial<Record<NotedInput, string>>>
+  /**
+   * The `IdentityFile` of each `USER@HOST:PORT`. The cluster file has addresses instead of aliases, so
+   * ~/.ssh/config no longer leads to these keys.
+   */
+  readonly identityFiles?: Readonly<Record<string, readonly string[]>>
 }
 
 /** Returns the folder of the notes, which also has the folders of keys unless `--keys-dir` named others. */
@@ -58,7 +63,7 @@ export const keyNotesFolder = (env: NodeJS.ProcessEnv): string =>
  * because workflows do not need it.
  */
 export const writeKeyNote = (
-  { hosts, user, folder, files }: KeyNote,
+  { hosts, user, folder, files, identityFiles }: KeyNote,
   env: NodeJS.ProcessEnv,
   print: (line: string) => void,
 ): void => {
@@ -70,6 +75,7 @@ export const writeKeyNote = (
     user,
     folder,
     files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+    identityFiles,
   }
   try {
     mkdirSync(notes, { recursive: true, mode: 0o700 })

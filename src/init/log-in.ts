@@ -33,7 +33,7 @@ type UnknownKey = Extract<ConnectTrouble, { kind: 'host-key' }>
  * revoked key cannot be confirmed. If sudo needs a password, it asks for one. Throws Failure.
  */
 export const logInConfirmingHostKeys = async (
-  { desired, secrets, commands }: Inputs,
+  { desired, secrets, commands, keyring }: Inputs,
   { env, dialog, keepSecret }: Pick<InitEnvironment, 'env' | 'dialog' | 'keepSecret'>,
 ): Promise<LoggedIn> => {
   const { members, ssh } = desired
@@ -42,6 +42,7 @@ export const logInConfirmingHostKeys = async (
     passphrase: secrets.sshPassphrase,
     certificate: secrets.sshCertificate,
     agentSocket: env['SSH_AUTH_SOCK'],
+    keyring,
   }
   const start = (line: string) => startLocalCommand(line, { env: environmentWithCredentials(env) })
   const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start }

@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
-import type { SshTarget } from '../cluster/member.js'
 import { isWithin } from '../cluster/places.js'
 import { type CommandLine, INIT_FLAGS } from '../command-line/arguments.js'
 import { Failure, errorSentence } from '../failure.js'
@@ -12,13 +11,7 @@ import { parseList } from '../inputs/list.js'
 import { parseHostLine, parseLoginName } from '../inputs/parse-host.js'
 import { type Inputs, readInputs } from '../inputs/read.js'
 import { secretTexts } from '../inputs/secrets.js'
-import {
-  collectInputTexts,
-  inputReaderFor,
-  type ReadInput,
-  readTextFile,
-  userKnownHosts,
-} from '../inputs/source.js'
+import { collectInputTexts, inputReaderFor, type ReadInput, readTextFile } from '../inputs/source.js'
 import {
   BY_VARIABLE,
   defaultOf,
@@ -34,7 +27,7 @@ import {
 } from '../inputs/table.js'
 import { expandTilde } from '../inputs/tilde.js'
 import { checkPrivateKey } from '../ssh/private-key.js'
-import type { InitRequest, InputTexts } from './decisions.js'
+import type { InitRequest, InputTexts, SshLogin } from './decisions.js'
 import { askQuestion, type Dialog } from './dialog.js'
 import { firstUnused, isTaken } from './files.js'
 import { hostsOfAnswer } from './hosts-answer.js'
@@ -58,19 +51,21 @@ export interface InitEnvironment {
   /** Keeps a text out of everything that is printed from now on. */
   readonly keepSecret: (secret: string) => void
   /** Asks ~/.ssh/config for the way to the hosts that these inputs name. Throws Failure. */
-  readonly findRoute?: (read: ReadInput) => Promise<SshRoute | undefined>
-}
-
-/** The logins on the way to the hosts, the last host last, and the inputs that ~/.ssh/config changes. */
-interface SshRoute {
-  readonly stops: readonly { readonly target: SshTarget; readonly identityFiles: readonly string[] }[]
-  readonly texts: InputTexts
+  readonly findRoute?: (read: ReadInput) => Promise<Pick<SshLogin, 'stops'> | undefined>
+  /** Finds the route, the host keys and the SSH keys. `texts` are the inputs that this changes. */
+  readonly findLogin?: (
+    read: ReadInput,
+    keyFile: string | undefined,
+    finder: Pick<InitEnvironment, 'env' | 'keepSecret'> & Pick<Dialog, 'prompt'>,
+  ) => Promise<SshLogin & { readonly texts: InputTexts; readonly warnings: readonly string[] }>
 }
 
 /** Parses inputs as a run does, with defaults for missing ones. Throws Failure with all that is wrong. */
 export const parseInputs = (texts: InputTexts, env: NodeJS.ProcessEnv): Inputs =>
   readInputs((name) => (texts[name] ?? DEFAULTS.get(name) ?? '').trim(), env, new Date(), {
     secrets: BY_VARIABLE,
+    // The login finds its own keys, so a passphrase or a certificate needs no `ssh-private-key`.
+    keyring: () => undefined,
   })
 
 /**
@@ -100,13 +95,15 @@ export const readInitRequest = async (
 ): Promise<InitRequest> => {
   const { dialog, env, cwd } = around
   const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around)
-  if (dialog.prompt === undefined) requireFlags(flagged, env)
+  if (dialog.prompt === undefined && !flagged.hosts)
+    throw new Failure({
+      what: 'init cannot ask questions without a terminal',
+      next: 'add --hosts ADDRESS,ADDRESS,ADDRESS',
+    })
   const place = await askCluster(commandLine, { name, config }, around)
   const { inherited } = place
   const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around)
-  const routeWith = (more: InputTexts) =>
-    around.findRoute?.(inputReaderFor({ ...inherited, ...flagged, hosts, ...more }))
-  const usual = (await routeWith({}))?.stops.at(-1)
+  const usual = (await around.findRoute?.(inputReaderFor({ ...inherited, ...flagged, hosts })))?.stops.at(-1)
   const user = await askQuestion(dialog, {
     text: 'SSH user (root, or one with sudo)',
     given: flagged['ssh-user'],
@@ -118,19 +115,15 @@ export const readInitRequest = async (
   })
   const keyFile =
     flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles)
-  const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : readTextFile(keyFile)
-  const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog))
-  // A runner has no ~/.ssh/config, so the file must have the way.
-  const { texts: way = {} } = (await routeWith({ 'ssh-user': user })) ?? {}
-  if (Object.keys(way).length > 0) dialog.print(`${Object.keys(way).join(' and ')}: as in ~/.ssh/config.`)
-  const given: InputTexts = {
-    ...flagged,
-    hosts,
-    ...way,
-    'ssh-user': user,
-    'ssh-private-key': key,
-    'ssh-passphrase': passphrase,
-  }
+  const typed = { ...flagged, hosts, 'ssh-user': user }
+  // The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
+  const read = inputReaderFor({ ...inherited, 'ssh-known-hosts': '', ...typed })
+  const login = await around.findLogin?.(read, keyFile, { ...around, prompt: dialog.prompt })
+  for (const warning of login?.warnings ?? []) dialog.print(`Warning: ${warning}`)
+  // A runner has no ~/.ssh/config, so the file must have the route.
+  const routed = (['hosts', 'ssh-jump', 'ssh-proxy-command'] as const).filter((name) => login?.texts[name])
+  if (routed.length > 0) dialog.print(`${routed.join(' and ')}: as in ~/.ssh/config.`)
+  const given: InputTexts = { ...typed, ...login?.texts }
   secretTexts((name) => given[name] ?? '').forEach(around.keepSecret)
   const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members
   const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) =>
@@ -144,6 +137,7 @@ export const readInitRequest = async (
   const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog)
   return {
     given,
+    login,
     inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
     ...place,
     home: expandTilde('~', env),
@@ -209,8 +203,8 @@ const askCluster = async (
 }
 
 /**
- * Returns the inputs that flags, variables and ~/.ssh/known_hosts supply, registers their secrets and prints
- * warnings. Throws Failure if one cannot be read or does not apply to `init`.
+ * Returns the inputs that flags and variables supply, registers their secrets and prints warnings.
+ * Throws Failure if one cannot be read or does not apply to `init`.
  */
 const readGivenInputs = (
   commandLine: CommandLine,
@@ -222,7 +216,6 @@ const readGivenInputs = (
     commandLine: { flags, faults: commandLine.faults },
     plugin: false,
     readFile: readTextFile,
-    fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
   })
   secretTexts(source.read).forEach(keepSecret)
   const isChanged = (name: InputName): boolean =>
@@ -253,22 +246,6 @@ const readGivenInputs = (
   for (const name of names.filter(isForOneRun))
     dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`)
   return Object.fromEntries(names.map((name) => [name, source.read(name)]))
-}
-
-/** Without a terminal, `init` cannot ask for the hosts, so they must be given. */
-const requireFlags = (given: InputTexts, env: NodeJS.ProcessEnv): void => {
-  if (given.hosts) return
-  const missing = [
-    '--hosts ADDRESS,ADDRESS,ADDRESS',
-    ...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
-      ? []
-      : ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
-  ]
-  throw new Failure({
-    what: 'init cannot ask questions without a terminal',
-    next: 'add these flags',
-    each: missing,
-  })
 }
 
 /** The failure contains no value that may be a secret. */
@@ -353,20 +330,6 @@ const checkKeyFile = (path: string): void => {
   const key = checkPrivateKey(text)
   if (!key.ok && key.kind !== 'needs-passphrase')
     throw new Failure({ what: 'cannot use that file', why: key.problem })
-}
-
-/** Asks for a key's passphrase. Returns an empty text if the key needs none, or if there is no terminal. */
-const askPassphrase = async (key: string, dialog: Dialog): Promise<string> => {
-  const plain = checkPrivateKey(key)
-  if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt) return ''
-  return askQuestion(dialog, {
-    text: 'Passphrase of that key',
-    kind: 'secret',
-    suggested: '',
-    check: (passphrase) => {
-      if (!checkPrivateKey(key, passphrase).ok) throw new Failure({ what: 'wrong passphrase' })
-    },
-  })
 }
 
 /**

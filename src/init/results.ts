@@ -1,6 +1,7 @@
 /** The results of `init`, as texts: the key files, and the lines that it ends with. */
 import { dirname, join, parse, relative } from 'node:path'
 import { shell } from '../advised-command.js'
+import { askGit } from '../git.js'
 import { CLUSTERS_FILE, RUN_BESIDE_SECRETS } from '../inputs/clusters-file.js'
 import { variableOf } from '../inputs/table.js'
 import { createSshKey, type NewKeyType } from '../ssh/new-key.js'
@@ -47,6 +48,20 @@ export const pathsToCommit = (request: InitRequest, publicFiles: readonly NewFil
     relative(cwd, configPath),
     ...new Set(publicFiles.map(({ path }) => `${relative(cwd, dirname(path)) || '.'}/`)),
     ...(ci === 'none' ? [] : [relative(cwd, join(dir, `${name}*${ext}`))]),
+  ]
+}
+
+/** Many repositories ignore `*.pem`, and a job would then fail for lack of the CA certificate. */
+export const ignoredFilesWarning = async (
+  { cwd }: InitRequest,
+  files: readonly Pick<NewFile, 'path'>[],
+): Promise<readonly string[]> => {
+  const paths = files.map(({ path }) => relative(cwd, path))
+  const ignored = await askGit(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths)
+  if (!ignored) return []
+  return [
+    'Warning: Git ignores some of these files. They contain no secret, so add them:',
+    `  ${shell`git add --force ${ignored.split('\n')}`}`,
   ]
 }
 

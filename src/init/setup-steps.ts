@@ -86,10 +86,7 @@ const gitHubSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFil
       text: [
         'In Settings > Environments, restrict both to your default branch.',
         ...(ci === 'github-review'
-          ? [
-              'Protect that branch, require an approving review for pull requests, and',
-              'enable "Require approval of the most recent reviewable push".',
-            ]
+          ? []
           : [
               `Add required reviewers to ${environment}, or deploys need no approval.`,
               'If your GitHub plan lacks that setting, see',
@@ -124,14 +121,6 @@ const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFile
   },
   {
     text: [
-      'In Settings > Branches, protect your default branch.',
-      request.ci === 'github-review'
-        ? 'Require one approval, and enable "Dismiss stale approvals".'
-        : 'The workflow deploys each merge without approval.',
-    ],
-  },
-  {
-    text: [
       'Install git and curl on the runner, and enable issues for alerts.',
       'Make the repository of this action public, because jobs cannot clone',
       'another private repository.',
@@ -139,21 +128,55 @@ const giteaSteps = (request: InitRequest, { inputs, pathOf, advice }: SecretFile
   },
 ]
 
+/** With these rules, the server refuses a merge whose deploy would be refused. */
+const protectionSteps = ({ ci, server, cluster }: InitRequest): readonly Step[] => {
+  const protect = 'In Settings > Branches, protect your default branch'
+  if (ci !== 'github-review')
+    return server === 'gitea'
+      ? [{ text: [`${protect}.`, 'The workflow deploys each merge without approval.'] }]
+      : []
+  const rules =
+    server === 'gitea'
+      ? [
+          '"Dismiss stale approvals"',
+          '"Block merge if pull request is outdated"',
+          `"Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
+        ]
+      : [
+          '"Dismiss stale pull request approvals when new commits are pushed"',
+          '"Require approval of the most recent reviewable push"',
+          '"Require branches to be up to date before merging"',
+          `"Require status checks to pass", with the check: etcd ${cluster} plan`,
+        ]
+  return [{ text: [`${protect}.`, 'Require one approval, and enable:', ...rules.map((rule) => `- ${rule}`)] }]
+}
+
+const howToDeploy = ({ ci, server, branches, workflowPath }: InitRequest): readonly string[] => {
+  if (ci === 'github-review')
+    return ['Deploy from your terminal first. Later changes need an approved pull request.']
+  if (server !== 'gitea') return [`A push to ${branches.join(' or ')} then deploys.`]
+  return [
+    `A merge into ${branches.join(' or ')} then deploys. After a direct push, run ${basename(workflowPath)}.`,
+    'Starting that workflow manually cancels an earlier manual run.',
+  ]
+}
+
 const lastSteps = (request: InitRequest, { toCommit }: WrittenFiles): readonly Step[] => {
-  const { uses, ci, branches, root, workflowPath } = request
+  const { uses, root, workflowPath } = request
   return [
     ...(uses.startsWith('your-org/')
       ? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
       : []),
     {
       text: [
-        'Commit these files, including any that .gitignore excludes:',
+        'Commit these files, including any that .gitignore excludes, and push them.',
+        'If your default branch is already protected, use a pull request.',
         ...toCommit.map(({ path }) => `- ${relative(root, path)}`),
-        ci === 'github-review'
-          ? 'Deploy from your terminal first. Later changes need an approved pull request.'
-          : `A push to ${branches.join(' or ')} then deploys.`,
+        ...howToDeploy(request),
       ],
     },
+    // Protection would reject that push, and the plan's check cannot run before its workflow exists.
+    ...protectionSteps(request),
     {
       text: [
         `When the cluster is up, run ${basename(workflowPaths(workflowPath).backup)} once.`,
@@ -174,7 +197,7 @@ const sshOptionPath = (path: string): string => {
  * uses the confirmed host keys.
  */
 const authorizeKey = (
-  { keysDir, inputFiles, home }: InitRequest,
+  { keysDir, inputFiles, home, login }: InitRequest,
   { desired, inputs }: Findings,
 ): readonly string[] => {
   const { jumps } = desired.ssh
@@ -184,14 +207,19 @@ const authorizeKey = (
   // `eval`, where nothing can protect these characters.
   const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir)
   const keyFile = (name: string): string => (staysInRepository ? join(keysDir, name) : name)
-  const command = ({ user, host, port }: SshTarget, through: readonly SshTarget[]): string => {
+  const hopAt = (target: SshTarget) =>
+    login?.stops.find((hop) => formatTarget(hop.target) === formatTarget(target))
+  // ssh passes no options to a jump host, and finds its key only under its alias.
+  const jumpTo = (target: SshTarget): string =>
+    formatTarget({ ...target, host: hopAt(target)?.alias ?? target.host })
+  const command = (target: SshTarget, through: readonly SshTarget[]): string => {
+    const { user, host, port } = target
+    const keys = new Set([...(ownKey ? [resolve(ownKey)] : []), ...(hopAt(target)?.identityFiles ?? [])])
     const route =
-      through.length > 0
-        ? `ProxyJump=${through.map(formatTarget).join(',')}`
-        : proxy && `ProxyCommand=${proxy}`
+      through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`
     const options = [
       `UserKnownHostsFile=${sshOptionPath(keyFile(KEY_FILE_NAMES['ssh-known-hosts']))}`,
-      ownKey && `IdentityFile=${sshOptionPath(resolve(ownKey))}`,
+      ...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
       port !== 22 && `Port=${port}`,
       route,
     ].flatMap((option) => (option ? ['-o', option] : []))

@@ -23,7 +23,7 @@ const ON_GITHUB = {
 }
 
 const ON_GITEA = {
-  heading: 'Gitea and Forgejo have no environments, so choose again:',
+  heading: 'Gitea and Forgejo have no environments, so init can write these workflows:',
   choices: {
     ...CI_CHOICES,
     github: 'a merge deploys without approval',
@@ -59,7 +59,8 @@ export const askJobSettings = async (
   dialog: Dialog,
 ): Promise<Pick<InitRequest, 'ci' | 'server' | 'uses' | 'runsOn' | 'environment'>> => {
   const givenCi = flags.get('ci')?.at(-1)
-  let ci = await askCi(givenCi, dialog, ON_GITHUB)
+  const isKnownGitea = detectServer(root, flags.get('uses')?.at(-1) ?? '', remotes) === 'gitea'
+  let ci = await askCi(givenCi, dialog, isKnownGitea ? ON_GITEA : ON_GITHUB)
   const askFor = (
     flag: keyof typeof INIT_FLAGS,
     text: string,
@@ -86,7 +87,7 @@ export const askJobSettings = async (
       'Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
         'these workflows would deploy without approval: give the full URL of this action instead (--uses).',
     )
-  if (server === 'gitea' && ci === 'github') ci = await askCi(givenCi, dialog, ON_GITEA)
+  if (server === 'gitea' && !isKnownGitea && ci === 'github') ci = await askCi(givenCi, dialog, ON_GITEA)
   const runsOn = await askFor(
     'runs-on',
     'Label of a runner that reaches the hosts',

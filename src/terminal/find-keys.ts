@@ -3,7 +3,7 @@
  * keys, host keys, and the way to the hosts.
  */
 import { basename, dirname, join } from 'node:path'
-import { bareHost, urlHostname } from '../cluster/member.js'
+import { bareHost, type SshTarget, urlHostname } from '../cluster/member.js'
 import { isHealthCheck, isOperationWord, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { KEY_FILE_NAMES, type KeyNote, keyNotesFolder } from '../init/key-notes.js'
 import { parseList } from '../inputs/list.js'
@@ -57,6 +57,13 @@ interface Search extends Omit<KeyFinder, 'passphrase'> {
   readonly warnings: string[]
 }
 
+const newSearch = (known: Omit<Search, 'texts' | 'from' | 'sources'>): Search => ({
+  ...known,
+  texts: {},
+  from: {},
+  sources: [],
+})
+
 /**
  * Completes the inputs of a cluster from the file. May ask for a passphrase. Throws Failure if ~/.ssh/config
  * cannot be followed, or a file that `init` has left cannot be read.
@@ -70,18 +77,8 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
   ]
   const { notes, damaged } = notesOfCluster(addresses, said('ca-cert'), around.env)
   const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`)
-  const search: Search = {
-    ...around,
-    said,
-    isSaid,
-    notes,
-    address: addresses[0] ?? 'ADDRESS',
-    texts: {},
-    from: {},
-    sources: [],
-    warnings,
-  }
-  const keyring = await findLogins(search)
+  const search = newSearch({ ...around, said, isSaid, notes, address: addresses[0] ?? 'ADDRESS', warnings })
+  const { keyring } = await findLogins(search)
   const caKeyLack = findCertificates(search, source)
   const read: ReadInput = (name) => search.texts[name]?.trim() ?? source.read(name)
   secretTexts(read).forEach(around.keepSecret)
@@ -96,6 +93,19 @@ export const findKeys = async (source: Source, around: Omit<KeyFinder, 'passphra
     line: search.sources.length > 0 ? `Using ${search.sources.join('; ')}.` : '',
     caKeyLack,
   }
+}
+
+/** Finds the login for `init`, as later commands will once `init` has recorded `keyFile`. Throws Failure. */
+export const findLoginForInit = async (
+  read: ReadInput,
+  keyFile: string | undefined,
+  finder: Omit<KeyFinder, 'passphrase'>,
+) => {
+  const files = keyFile === undefined ? {} : { 'ssh-private-key': keyFile }
+  const notes = [{ hosts: [], folder: keyNotesFolder(finder.env), files }]
+  const isSaid = (name: InputName): boolean => read(name) !== ''
+  const search = newSearch({ ...finder, said: read, isSaid, notes, address: '', warnings: [] })
+  return { ...(await findLogins(search)), texts: search.texts, warnings: search.warnings }
 }
 
 /**
@@ -172,20 +182,22 @@ const signsCertificates = ({ read, given }: Source): boolean => {
   return mode === 'do' && (OPERATIONS[operation].configuresMembers || hasClients)
 }
 
-/** Finds the route, the host keys and the SSH keys. Undefined if the run has no usable `hosts`. */
-const findLogins = async (search: Search): Promise<Keyring | undefined> => {
+/** Finds the route, the host keys and the SSH keys. There is no keyring if the run has no `hosts`. */
+const findLogins = async (
+  search: Search,
+): Promise<{ keyring: Keyring | undefined; stops: readonly Stop[] }> => {
   const { said, notes, env } = search
   // init writes no user into the file if it is the default. It is still the one that its key is for.
   const user = said('ssh-user') || (notes[0]?.user === defaultOf('ssh-user') ? notes[0].user : '')
   const route = await findRoute((name) => (name === 'ssh-user' ? user : said(name)), env)
   // The inputs are refused then, and a key that was not looked for is not among their problems.
-  if (route === undefined) return said('hosts') === '' ? undefined : () => undefined
+  if (route === undefined) return { keyring: said('hosts') === '' ? undefined : () => undefined, stops: [] }
   Object.assign(search.texts, route.texts)
   if (route.texts['ssh-proxy-command']) search.from['ssh-proxy-command'] = `the ProxyCommand of ${SSH_CONFIG}`
   const keyring = await findSshKeys(search, route.stops)
   findHostKeys(search, route.stops)
   tellRoute(search, route)
-  return keyring
+  return { keyring, stops: route.stops }
 }
 
 const tellRoute = ({ sources }: Search, { stops, texts }: Route): void => {
@@ -213,10 +225,12 @@ const findSshKeys = async (search: Search, stops: readonly Stop[]): Promise<Keyr
     ...readKept(notes, 'ssh-certificate').map(({ text }) => text),
   ]
   const open = stops.filter(({ isOwnJump }) => isOwnJump || said('ssh-private-key') === '')
+  const noted = (target: SshTarget) =>
+    notes.flatMap((note) => note.identityFiles?.[formatTarget(target)] ?? [])
   const found = await Promise.all(
-    open.map(({ identityFiles, identitiesOnly, agentSocket, certificateFiles, isOwnJump }) =>
+    open.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isOwnJump }) =>
       find({
-        named: [...new Set(isOwnJump ? identityFiles : [...kept, ...identityFiles])],
+        named: [...new Set(isOwnJump ? identityFiles : [...kept, ...identityFiles, ...noted(target)])],
         usual: [
           ...(identityFiles.length > 0 ? [] : DEFAULT_KEY_FILES.map((path) => expandTilde(path, env))),
           ...(isOwnJump ? kept : []),

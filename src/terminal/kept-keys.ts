@@ -46,17 +46,21 @@ export const isPlainFile = (path: string): boolean => {
 
 /** Returns a note from its text, or undefined if that is not one. A person may have edited it. */
 const parseKeyNote = (text: string, env: NodeJS.ProcessEnv): KeyNote | undefined => {
-  const { hosts, folder, files, user } = jsonFields(text.trim())
+  const { hosts, folder, files, user, identityFiles } = jsonFields(text.trim())
   if (!Array.isArray(hosts) || typeof folder !== 'string') return undefined
   const absolute = (path: string): string => resolve(keyNotesFolder(env), expandTilde(path, env))
   const paths = NOTED_INPUTS.flatMap((name) => {
     const path = (files as Record<string, unknown> | undefined)?.[name]
     return typeof path === 'string' ? [[name, absolute(path)] as const] : []
   })
+  const byLogin = Object.entries(identityFiles ?? {}).map(
+    ([login, list]) => [login, [list].flat().map(String).map(absolute)] as const,
+  )
   return {
     hosts: hosts.map(String),
     folder: absolute(folder),
     files: Object.fromEntries(paths),
+    identityFiles: Object.fromEntries(byLogin),
     ...(typeof user === 'string' && { user }),
   }
 }
