@@ -39,7 +39,7 @@ export const evaluateHealth = (signals: HealthSignals): HealthVerdict => {
     ...all.filter(isNote).map(findingMessage),
   ]
   return {
-    healthy: errors.length === 0 && state.endpoints.every(({ healthy }) => healthy),
+    healthy: errors.length === 0,
     ...state,
     problems: errors.map((error) => ({
       kind: error.kind,
