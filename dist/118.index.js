@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');

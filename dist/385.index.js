@@ -109,6 +109,8 @@ var lines = __webpack_require__(98774);
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/report/redact.ts
 var redact = __webpack_require__(20649);
+// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
+var known_hosts = __webpack_require__(62979);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/wrap.ts
@@ -730,7 +732,7 @@ const ON_GITHUB = {
 	suggested: command_line_arguments/* INIT_FLAGS */.jQ.ci.default,
 };
 const ON_GITEA = {
-	heading: 'Gitea and Forgejo have no environments, so choose again:',
+	heading: 'Gitea and Forgejo have no environments, so init can write these workflows:',
 	choices: {
 		...CI_CHOICES,
 		github: 'a merge deploys without approval',
@@ -751,7 +753,8 @@ const askCi = async (given, dialog, { heading, choices, suggested }) => {
 };
 const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dialog) => {
 	const givenCi = flags.get('ci')?.at(-1);
-	let ci = await askCi(givenCi, dialog, ON_GITHUB);
+	const isKnownGitea = detectServer(root, flags.get('uses')?.at(-1) ?? '', remotes) === 'gitea';
+	let ci = await askCi(givenCi, dialog, isKnownGitea ? ON_GITEA : ON_GITHUB);
 	const askFor = (flag, text, pattern, form) => (0,init_dialog/* askQuestion */.e$)(ci === 'none' ? { ...dialog, prompt: undefined } : dialog, {
 		text,
 		given: flags.get(flag)?.at(-1) ?? (flag === 'environment' ? `etcd-${cluster}` : undefined),
@@ -766,7 +769,7 @@ const askJobSettings = async ({ flags }, { cluster, root, remotes, others }, dia
 	if (server === 'enterprise' && ci !== 'none')
 		dialog.print('Warning: no remote is on github.com, so init assumes GitHub Enterprise Server. On Gitea or Forgejo, ' +
 			'these workflows would deploy without approval: give the full URL of this action instead (--uses).');
-	if (server === 'gitea' && ci === 'github')
+	if (server === 'gitea' && !isKnownGitea && ci === 'github')
 		ci = await askCi(givenCi, dialog, ON_GITEA);
 	const runsOn = await askFor('runs-on', 'Label of a runner that reaches the hosts', /^\w[\w.-]*(?:, *\w[\w.-]*)*$/, 'a label of letters, digits, dots and dashes, or several with commas');
 	const environment = await askFor('environment', 'GitHub environment for the secrets', /^\w[\w.-]*$/, 'one word of letters, digits, dots and dashes');
@@ -834,6 +837,8 @@ const askWave = async ({ flags }, others, dialog) => {
 
 const parseInputs = (texts, env) => (0,read/* readInputs */.Ko)((name) => (texts[name] ?? table/* DEFAULTS */.zY.get(name) ?? '').trim(), env, new Date(), {
 	secrets: table/* BY_VARIABLE */.Jm,
+	// The login finds its own keys, so a passphrase or a certificate needs no `ssh-private-key`.
+	keyring: () => undefined,
 });
 const parseForSurvey = (texts, env) => parseInputs({
 	...texts,
@@ -845,13 +850,15 @@ const parseForSurvey = (texts, env) => parseInputs({
 const readInitRequest = async (commandLine, around) => {
 	const { dialog, env, cwd } = around;
 	const { cluster: name, config, ...flagged } = readGivenInputs(commandLine, around);
-	if (dialog.prompt === undefined)
-		requireFlags(flagged, env);
+	if (dialog.prompt === undefined && !flagged.hosts)
+		throw new src_failure/* Failure */.HR({
+			what: 'init cannot ask questions without a terminal',
+			next: 'add --hosts ADDRESS,ADDRESS,ADDRESS',
+		});
 	const place = await askCluster(commandLine, { name, config }, around);
 	const { inherited } = place;
 	const hosts = await askHosts(flagged.hosts, { ...inherited, ...flagged }, around);
-	const routeWith = (more) => around.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagged, hosts, ...more }));
-	const usual = (await routeWith({}))?.stops.at(-1);
+	const usual = (await around.findRoute?.((0,inputs_source/* inputReaderFor */.$k)({ ...inherited, ...flagged, hosts })))?.stops.at(-1);
 	const user = await (0,init_dialog/* askQuestion */.e$)(dialog, {
 		text: 'SSH user (root, or one with sudo)',
 		given: flagged['ssh-user'],
@@ -863,20 +870,17 @@ const readInitRequest = async (commandLine, around) => {
 		},
 	});
 	const keyFile = flagged['ssh-private-key'] || !dialog.prompt ? undefined : await askKeyFile(around, usual?.identityFiles);
-	const key = keyFile === undefined ? (flagged['ssh-private-key'] ?? '') : (0,inputs_source/* readTextFile */.Gu)(keyFile);
-	const passphrase = flagged['ssh-passphrase'] ?? (await askPassphrase(key, dialog));
-	// A runner has no ~/.ssh/config, so the file must have the way.
-	const { texts: way = {} } = (await routeWith({ 'ssh-user': user })) ?? {};
-	if (Object.keys(way).length > 0)
-		dialog.print(`${Object.keys(way).join(' and ')}: as in ~/.ssh/config.`);
-	const given = {
-		...flagged,
-		hosts,
-		...way,
-		'ssh-user': user,
-		'ssh-private-key': key,
-		'ssh-passphrase': passphrase,
-	};
+	const typed = { ...flagged, hosts, 'ssh-user': user };
+	// The host keys in `defaults` must not replace those of ~/.ssh/known_hosts.
+	const read = (0,inputs_source/* inputReaderFor */.$k)({ ...inherited, 'ssh-known-hosts': '', ...typed });
+	const login = await around.findLogin?.(read, keyFile, { ...around, prompt: dialog.prompt });
+	for (const warning of login?.warnings ?? [])
+		dialog.print(`Warning: ${warning}`);
+	// A runner has no ~/.ssh/config, so the file must have the route.
+	const routed = ['hosts', 'ssh-jump', 'ssh-proxy-command'].filter((name) => login?.texts[name]);
+	if (routed.length > 0)
+		dialog.print(`${routed.join(' and ')}: as in ~/.ssh/config.`);
+	const given = { ...typed, ...login?.texts };
 	(0,secrets/* secretTexts */.V)((name) => given[name] ?? '').forEach(around.keepSecret);
 	const [first] = parseForSurvey(forLogin(given, inherited), env).desired.members;
 	const flaggedFiles = [...commandLine.flags].flatMap(([name, [value = '', ...more]]) => value.startsWith('@') && more.length === 0
@@ -888,6 +892,7 @@ const readInitRequest = async (commandLine, around) => {
 	const jobs = await askJobSettings(commandLine, { ...place, remotes, others }, dialog);
 	return {
 		given,
+		login,
 		inputFiles: { ...Object.fromEntries(flaggedFiles), ...(keyFile && { 'ssh-private-key': keyFile }) },
 		...place,
 		home: (0,tilde/* expandTilde */.X)('~', env),
@@ -943,7 +948,6 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 		commandLine: { flags, faults: commandLine.faults },
 		plugin: false,
 		readFile: inputs_source/* readTextFile */.Gu,
-		fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
 	});
 	(0,secrets/* secretTexts */.V)(source.read).forEach(keepSecret);
 	const isChanged = (name) => (source.read(name) || (table/* DEFAULT_PLACES */.zu[name] ?? '')) !== (0,table/* defaultOf */.HA)(name);
@@ -972,21 +976,6 @@ const readGivenInputs = (commandLine, { env, dialog, keepSecret }) => {
 	for (const name of names.filter(isForOneRun))
 		dialog.print(`Warning: ${name} is for one run, so init writes it nowhere`);
 	return Object.fromEntries(names.map((name) => [name, source.read(name)]));
-};
-const requireFlags = (given, env) => {
-	if (given.hosts)
-		return;
-	const missing = [
-		'--hosts ADDRESS,ADDRESS,ADDRESS',
-		...(given['ssh-private-key'] || env['SSH_AUTH_SOCK']
-			? []
-			: ['--ssh-private-key @FILE, or an SSH agent, unless the hosts need no key']),
-	];
-	throw new src_failure/* Failure */.HR({
-		what: 'init cannot ask questions without a terminal',
-		next: 'add these flags',
-		each: missing,
-	});
 };
 const faultsFailure = (input, faults) => new src_failure/* Failure */.HR({
 	what: faults
@@ -1049,20 +1038,6 @@ const checkKeyFile = (path) => {
 	const key = (0,private_key/* checkPrivateKey */.f)(text);
 	if (!key.ok && key.kind !== 'needs-passphrase')
 		throw new src_failure/* Failure */.HR({ what: 'cannot use that file', why: key.problem });
-};
-const askPassphrase = async (key, dialog) => {
-	const plain = (0,private_key/* checkPrivateKey */.f)(key);
-	if (plain.ok || plain.kind !== 'needs-passphrase' || !dialog.prompt)
-		return '';
-	return (0,init_dialog/* askQuestion */.e$)(dialog, {
-		text: 'Passphrase of that key',
-		kind: 'secret',
-		suggested: '',
-		check: (passphrase) => {
-			if (!(0,private_key/* checkPrivateKey */.f)(key, passphrase).ok)
-				throw new src_failure/* Failure */.HR({ what: 'wrong passphrase' });
-		},
-	});
 };
 const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, around) => {
 	const { dialog, cwd, env } = around;
@@ -1133,6 +1108,7 @@ const createSshKey = (type, comment) => {
 
 
 
+
 const keyFiles = ({ keysDir, given }, { inputs, isNewCluster }, keyType) => {
 	const sshKey = isNewCluster ? createSshKey(keyType, 'etcd-deploy') : undefined;
 	return Object.entries({
@@ -1152,6 +1128,16 @@ const pathsToCommit = (request, publicFiles) => {
 		(0,external_node_path_.relative)(cwd, configPath),
 		...new Set(publicFiles.map(({ path }) => `${(0,external_node_path_.relative)(cwd, (0,external_node_path_.dirname)(path)) || '.'}/`)),
 		...(ci === 'none' ? [] : [(0,external_node_path_.relative)(cwd, (0,external_node_path_.join)(dir, `${name}*${ext}`))]),
+	];
+};
+const ignoredFilesWarning = async ({ cwd }, files) => {
+	const paths = files.map(({ path }) => (0,external_node_path_.relative)(cwd, path));
+	const ignored = await (0,git/* askGit */.gG)(cwd, '-c', 'core.quotePath=false', 'check-ignore', '--', ...paths);
+	if (!ignored)
+		return [];
+	return [
+		'Warning: Git ignores some of these files. They contain no secret, so add them:',
+		`  ${(0,advised_command/* shell */.vf) `git add --force ${ignored.split('\n')}`}`,
 	];
 };
 const keysAdvice = ({ keysDir, home, server }, { isNewCluster }, setup) => [
@@ -1196,8 +1182,6 @@ const terminalSteps = (request, findings, clusters) => {
 	].join('\n');
 };
 
-// EXTERNAL MODULE: ./src/ssh/known-hosts.ts
-var known_hosts = __webpack_require__(62979);
 ;// CONCATENATED MODULE: ./src/init/setup-steps.ts
 
 
@@ -1259,10 +1243,7 @@ const gitHubSteps = (request, { inputs, pathOf, advice }) => {
 			text: [
 				'In Settings > Environments, restrict both to your default branch.',
 				...(ci === 'github-review'
-					? [
-						'Protect that branch, require an approving review for pull requests, and',
-						'enable "Require approval of the most recent reviewable push".',
-					]
+					? []
 					: [
 						`Add required reviewers to ${environment}, or deploys need no approval.`,
 						'If your GitHub plan lacks that setting, see',
@@ -1296,35 +1277,58 @@ const giteaSteps = (request, { inputs, pathOf, advice }) => [
 	},
 	{
 		text: [
-			'In Settings > Branches, protect your default branch.',
-			request.ci === 'github-review'
-				? 'Require one approval, and enable "Dismiss stale approvals".'
-				: 'The workflow deploys each merge without approval.',
-		],
-	},
-	{
-		text: [
 			'Install git and curl on the runner, and enable issues for alerts.',
 			'Make the repository of this action public, because jobs cannot clone',
 			'another private repository.',
 		],
 	},
 ];
+const protectionSteps = ({ ci, server, cluster }) => {
+	const protect = 'In Settings > Branches, protect your default branch';
+	if (ci !== 'github-review')
+		return server === 'gitea'
+			? [{ text: [`${protect}.`, 'The workflow deploys each merge without approval.'] }]
+			: [];
+	const rules = server === 'gitea'
+		? [
+			'"Dismiss stale approvals"',
+			'"Block merge if pull request is outdated"',
+			`"Enable Status Check", with the pattern: etcd ${cluster} plan / *`,
+		]
+		: [
+			'"Dismiss stale pull request approvals when new commits are pushed"',
+			'"Require approval of the most recent reviewable push"',
+			'"Require branches to be up to date before merging"',
+			`"Require status checks to pass", with the check: etcd ${cluster} plan`,
+		];
+	return [{ text: [`${protect}.`, 'Require one approval, and enable:', ...rules.map((rule) => `- ${rule}`)] }];
+};
+const howToDeploy = ({ ci, server, branches, workflowPath }) => {
+	if (ci === 'github-review')
+		return ['Deploy from your terminal first. Later changes need an approved pull request.'];
+	if (server !== 'gitea')
+		return [`A push to ${branches.join(' or ')} then deploys.`];
+	return [
+		`A merge into ${branches.join(' or ')} then deploys. After a direct push, run ${(0,external_node_path_.basename)(workflowPath)}.`,
+		'Starting that workflow manually cancels an earlier manual run.',
+	];
+};
 const lastSteps = (request, { toCommit }) => {
-	const { uses, ci, branches, root, workflowPath } = request;
+	const { uses, root, workflowPath } = request;
 	return [
 		...(uses.startsWith('your-org/')
 			? [{ text: ['In the files to commit, replace your-org with the owner of this action.'] }]
 			: []),
 		{
 			text: [
-				'Commit these files, including any that .gitignore excludes:',
+				'Commit these files, including any that .gitignore excludes, and push them.',
+				'If your default branch is already protected, use a pull request.',
 				...toCommit.map(({ path }) => `- ${(0,external_node_path_.relative)(root, path)}`),
-				ci === 'github-review'
-					? 'Deploy from your terminal first. Later changes need an approved pull request.'
-					: `A push to ${branches.join(' or ')} then deploys.`,
+				...howToDeploy(request),
 			],
 		},
+		// Protection would reject that push, and the plan's check cannot run before its workflow exists.
+		...protectionSteps(request),
 		{
 			text: [
 				`When the cluster is up, run ${(0,external_node_path_.basename)(workflowPaths(workflowPath).backup)} once.`,
@@ -1337,7 +1341,7 @@ const sshOptionPath = (path) => {
 	const escaped = path.replaceAll('%', '%%').replace(/["\\]/g, '\\$&');
 	return /[\s']/.test(path) ? `"${escaped}"` : escaped;
 };
-const authorizeKey = ({ keysDir, inputFiles, home }, { desired, inputs }) => {
+const authorizeKey = ({ keysDir, inputFiles, home, login }, { desired, inputs }) => {
 	const { jumps } = desired.ssh;
 	const ownKey = inputFiles['ssh-private-key'];
 	const proxy = inputs['ssh-proxy-command'];
@@ -1345,13 +1349,16 @@ const authorizeKey = ({ keysDir, inputFiles, home }, { desired, inputs }) => {
 	// `eval`, where nothing can protect these characters.
 	const staysInRepository = Boolean(proxy) && !/[$`"\\]/.test(keysDir);
 	const keyFile = (name) => (staysInRepository ? (0,external_node_path_.join)(keysDir, name) : name);
-	const command = ({ user, host, port }, through) => {
-		const route = through.length > 0
-			? `ProxyJump=${through.map(known_hosts/* formatTarget */.P4).join(',')}`
-			: proxy && `ProxyCommand=${proxy}`;
+	const hopAt = (target) => login?.stops.find((hop) => (0,known_hosts/* formatTarget */.P4)(hop.target) === (0,known_hosts/* formatTarget */.P4)(target));
+	// ssh passes no options to a jump host, and finds its key only under its alias.
+	const jumpTo = (target) => (0,known_hosts/* formatTarget */.P4)({ ...target, host: hopAt(target)?.alias ?? target.host });
+	const command = (target, through) => {
+		const { user, host, port } = target;
+		const keys = new Set([...(ownKey ? [(0,external_node_path_.resolve)(ownKey)] : []), ...(hopAt(target)?.identityFiles ?? [])]);
+		const route = through.length > 0 ? `ProxyJump=${through.map(jumpTo).join(',')}` : proxy && `ProxyCommand=${proxy}`;
 		const options = [
 			`UserKnownHostsFile=${sshOptionPath(keyFile(key_notes/* KEY_FILE_NAMES */._Q['ssh-known-hosts']))}`,
-			ownKey && `IdentityFile=${sshOptionPath((0,external_node_path_.resolve)(ownKey))}`,
+			...[...keys].map((path) => `IdentityFile=${sshOptionPath(path)}`),
 			port !== 22 && `Port=${port}`,
 			route,
 		].flatMap((option) => (option ? ['-o', option] : []));
@@ -1763,8 +1770,9 @@ const parseAfterLogin = (parse) => {
 
 
 
+
 const EXIT = { done: 0, failed: 1, badInput: 2, cancelled: 130 };
-const init = async (commandLine, findRoute) => {
+const init = async (commandLine, ssh) => {
 	const { stdin, stdout, stderr, env } = process;
 	const keeper = (0,redact/* makeSecretRegistry */.yK)();
 	for (const stream of [stdout, stderr])
@@ -1777,7 +1785,7 @@ const init = async (commandLine, findRoute) => {
 		print: printTo(stderr, wrapErr),
 		prompt: isInteractive ? (0,init_dialog/* terminalPrompt */.l7)(stdin, stderr) : undefined,
 	};
-	const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, findRoute };
+	const around = { env, dialog, cwd: process.cwd(), keepSecret: keeper.keep, ...ssh };
 	let request;
 	try {
 		request = await readInitRequest(commandLine, around);
@@ -1796,7 +1804,11 @@ const init = async (commandLine, findRoute) => {
 };
 const surveyAndWriteFiles = async (answers, around) => {
 	const { env, dialog } = around;
-	const inputs = parseForSurvey(forLogin(answers.given, answers.inherited), env);
+	const { stops = [], keyring } = answers.login ?? {};
+	const inputs = {
+		...parseForSurvey(forLogin(answers.given, answers.inherited), env),
+		...(keyring && { keyring }),
+	};
 	dialog.print(`Inspecting ${(0,src_text/* count */.U9)(inputs.desired.members.length, 'host')} (read-only).`);
 	const { sessions, knownHosts, keyType, sudoPassword } = await (0,log_in/* logInConfirmingHostKeys */.g)(inputs, around);
 	const request = {
@@ -1816,13 +1828,21 @@ const surveyAndWriteFiles = async (answers, around) => {
 	const setup = request.ci === 'none' ? undefined : setupFile(request, survey, { keys, toCommit: [config, ...toCommit] });
 	(0,init_files/* writeNewFiles */.zn)([...toCommit, ...keys, ...(setup ? [setup] : [])], config);
 	const hosts = survey.desired.members.map(({ address }) => address);
-	(0,key_notes/* writeKeyNote */.pR)({ hosts, user: request.given['ssh-user'], folder: request.keysDir, files: request.inputFiles }, env, dialog.print);
+	const identityFiles = Object.fromEntries(stops.map((stop) => [(0,known_hosts/* formatTarget */.P4)(stop.target), stop.identityFiles]));
+	(0,key_notes/* writeKeyNote */.pR)({
+		hosts,
+		user: request.given['ssh-user'],
+		folder: request.keysDir,
+		files: request.inputFiles,
+		identityFiles,
+	}, env, dialog.print);
 	return [
 		'',
 		...firstRunLines(survey),
 		'',
 		'Files to commit:',
 		...pathsToCommit(request, publicFiles).map((path) => `  ${path}`),
+		...(await ignoredFilesWarning(request, [config, ...toCommit])),
 		...keysAdvice(request, survey, setup),
 		'',
 		terminalSteps(request, survey, clusterNamesIn(config.path).length),
@@ -1887,7 +1907,7 @@ const NOTED_INPUTS = [
 	'etcd-password',
 ];
 const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
+const writeKeyNote = ({ hosts, user, folder, files, identityFiles }, env, print) => {
 	const notes = keyNotesFolder(env);
 	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
 	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
@@ -1897,6 +1917,7 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 		user,
 		folder,
 		files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+		identityFiles,
 	};
 	try {
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
@@ -1938,13 +1959,14 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 
 
 
-const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, dialog, keepSecret }) => {
+const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, keepSecret }) => {
 	const { members, ssh } = desired;
 	const auth = {
 		privateKey: secrets.sshPrivateKey,
 		passphrase: secrets.sshPassphrase,
 		certificate: secrets.sshCertificate,
 		agentSocket: env['SSH_AUTH_SOCK'],
+		keyring,
 	};
 	const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
 	const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
@@ -2077,4 +2099,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -151,7 +151,7 @@ const NOTED_INPUTS = [
 	'etcd-password',
 ];
 const keyNotesFolder = (env) => (0,node_path__WEBPACK_IMPORTED_MODULE_1__.resolve)((0,_inputs_tilde_js__WEBPACK_IMPORTED_MODULE_4__/* .expandTilde */ .X)(env['XDG_CONFIG_HOME'] || '~/.config', env), 'etcd-deploy');
-const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
+const writeKeyNote = ({ hosts, user, folder, files, identityFiles }, env, print) => {
 	const notes = keyNotesFolder(env);
 	let path = (0,node_path__WEBPACK_IMPORTED_MODULE_1__.join)(notes, `${hosts[0]}.json`);
 	for (let number = 2; (0,_files_js__WEBPACK_IMPORTED_MODULE_5__/* .isTaken */ .Ck)(path); number++)
@@ -161,6 +161,7 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 		user,
 		folder,
 		files: Object.fromEntries(NOTED_INPUTS.map((name) => [name, files[name]])),
+		identityFiles,
 	};
 	try {
 		(0,node_fs__WEBPACK_IMPORTED_MODULE_0__.mkdirSync)(notes, { recursive: true, mode: 0o700 });
@@ -202,13 +203,14 @@ const writeKeyNote = ({ hosts, user, folder, files }, env, print) => {
 
 
 
-const logInConfirmingHostKeys = async ({ desired, secrets, commands }, { env, dialog, keepSecret }) => {
+const logInConfirmingHostKeys = async ({ desired, secrets, commands, keyring }, { env, dialog, keepSecret }) => {
 	const { members, ssh } = desired;
 	const auth = {
 		privateKey: secrets.sshPrivateKey,
 		passphrase: secrets.sshPassphrase,
 		certificate: secrets.sshCertificate,
 		agentSocket: env['SSH_AUTH_SOCK'],
+		keyring,
 	};
 	const start = (line) => (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .startLocalCommand */ .hj)(line, { env: (0,_runner_shell_js__WEBPACK_IMPORTED_MODULE_2__/* .environmentWithCredentials */ .O8)(env) });
 	const proxy = commands.sshProxy === '' ? undefined : { command: commands.sshProxy, start };
@@ -570,8 +572,8 @@ const logWithoutRepeats = (ci) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 4 modules
-var found_inputs = __webpack_require__(92919);
+// EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 1 modules
+var found_inputs = __webpack_require__(35993);
 ;// CONCATENATED MODULE: ./src/terminal/described-run.ts
 
 
@@ -768,8 +770,8 @@ const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoint
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 4 modules
-var found_inputs = __webpack_require__(92919);
+// EXTERNAL MODULE: ./src/terminal/found-inputs.ts + 1 modules
+var found_inputs = __webpack_require__(35993);
 ;// CONCATENATED MODULE: ./src/terminal/etcdctl.ts
 
 
@@ -864,242 +866,15 @@ const connectAndRun = async (commandLine, around) => {
 
 /***/ }),
 
-/***/ 92919:
+/***/ 45000:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  readWithFoundKeys: function() { return /* binding */ readWithFoundKeys; }
+  W: function() { return /* binding */ findKeys; },
+  findLoginForInit: function() { return /* binding */ findLoginForInit; }
 });
-
-// EXTERNAL MODULE: ./src/time/abort.ts
-var abort = __webpack_require__(2343);
-// EXTERNAL MODULE: ./src/inputs/ssh.ts
-var ssh = __webpack_require__(18043);
-// EXTERNAL MODULE: ./src/inputs/tilde.ts
-var tilde = __webpack_require__(39039);
-// EXTERNAL MODULE: ./src/advised-command.ts
-var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/memoize.ts
-var memoize = __webpack_require__(89710);
-// EXTERNAL MODULE: ./src/failure.ts
-var failure = __webpack_require__(1633);
-// EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
-var source = __webpack_require__(70756);
-// EXTERNAL MODULE: ./src/ssh/agent.ts
-var ssh_agent = __webpack_require__(63263);
-// EXTERNAL MODULE: ./src/ssh/keyring.ts
-var keyring = __webpack_require__(23103);
-// EXTERNAL MODULE: ./src/ssh/private-key.ts
-var private_key = __webpack_require__(63907);
-// EXTERNAL MODULE: ./src/ssh/wire.ts
-var wire = __webpack_require__(63529);
-// EXTERNAL MODULE: ./src/terminal/ssh-config.ts
-var ssh_config = __webpack_require__(14345);
-;// CONCATENATED MODULE: ./src/terminal/identities.ts
-
-
-
-
-
-
-
-
-
-const textIfThere = (path) => {
-	try {
-		return (0,source/* readTextFile */.Gu)(path);
-	}
-	catch (error) {
-		const { code = (0,failure/* errorSentence */.O8)(error) } = error;
-		if (code === 'ENOENT' || code === 'ENOTDIR')
-			return undefined;
-		throw new failure/* Failure */.HR({ what: `cannot read ${path}`, why: code });
-	}
-};
-const TRIES = 3;
-const askPassphraseOf = async (prompt, name, text) => {
-	for (let tries = 0; tries < TRIES; tries++) {
-		const passphrase = await prompt(`${tries > 0 ? 'That was wrong. ' : ''}Passphrase of ${name}: `, 'secret');
-		if (passphrase === '')
-			break;
-		const check = (0,private_key/* checkPrivateKey */.f)(text, passphrase);
-		if (check.ok)
-			return { passphrase, key: check.key };
-	}
-	return undefined;
-};
-const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/;
-const OPENSSH_MAGIC = 'openssh-key-v1\0';
-const publicKeyIn = (text = '') => {
-	const [type, encoded = ''] = text.trim().split(' ');
-	const listed = Buffer.from(encoded, 'base64');
-	if (type !== '' && (0,wire/* keyTypeOf */.zj)(listed) === type)
-		return listed;
-	const bytes = Buffer.from(text.split('-----')[2] ?? '', 'base64');
-	if (bytes.toString('latin1', 0, OPENSSH_MAGIC.length) !== OPENSSH_MAGIC)
-		return undefined;
-	try {
-		const fields = (0,wire/* fieldReader */.AL)(bytes.subarray(OPENSSH_MAGIC.length));
-		// The cipher, the function that derives its key, that function's options, and the number of keys.
-		for (const skip of [fields.string, fields.string, fields.string, fields.uint32])
-			skip();
-		return fields.string();
-	}
-	catch {
-		return undefined;
-	}
-};
-const readAgent = async (socket) => {
-	if (socket === undefined)
-		return { identities: [], problem: 'there is no SSH agent (SSH_AUTH_SOCK)' };
-	try {
-		const all = (await (0,ssh_agent/* agentIdentities */.iK)(socket)).map((blob) => {
-			const certificate = (0,wire/* parseSshCertificate */.pU)(blob);
-			const publicKey = certificate?.key ?? blob;
-			return { publicKey, certificate, sign: (data) => (0,ssh_agent/* signByAgent */.WT)(socket, publicKey, blob, data) };
-		});
-		const usable = all.filter(({ publicKey, certificate }) => USABLE_TYPE.test((0,wire/* keyTypeOf */.zj)(publicKey)) && isValid(certificate));
-		const identities = usable.toSorted((a, b) => Number(!a.certificate) - Number(!b.certificate));
-		if (usable.length < all.length)
-			return { identities, problem: "the agent's hardware tokens and expired certificates cannot be used" };
-		return { identities, ...(all.length === 0 && { problem: 'the agent has no key' }) };
-	}
-	catch (error) {
-		return { identities: [], problem: `the agent does not answer (${(0,failure/* errorSentence */.O8)(error)})` };
-	}
-};
-const isValid = (certificate) => certificate === undefined || (0,wire/* whySshCertificateUnusable */.dt)(certificate, new Date()) === undefined;
-const identityFinder = (finder) => {
-	let lastQuestion = Promise.resolve();
-	const inTurn = (ask) => (lastQuestion = lastQuestion.then(ask));
-	const fileAt = (0,memoize/* remembered */.H)((path) => readKeyFile(path, finder, inTurn));
-	const agentAt = (0,memoize/* remembered */.H)(readAgent);
-	return async (places) => {
-		const agent = await agentAt(places.agentSocket);
-		const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)];
-		// An encrypted PEM file hides its public key too, so no host can be asked whether it is needed.
-		const hasOthers = agent.identities.length > 0 || [...named, ...usual].some(({ publicKey }) => publicKey);
-		for (const file of hasOthers ? named : [...named, ...usual])
-			if (!file.publicKey)
-				await file.unlock?.();
-		const certificates = [
-			...places.certificates,
-			...[...named, ...usual].map(({ path }) => textIfThere(`${path}-cert.pub`) ?? ''),
-		].flatMap((text) => (0,wire/* readSshCertificate */.e)(text) ?? []);
-		const offer = () => arrangeKeys({ named, usual, agent, certificates, filesOnly: places.filesOnly });
-		return { ...offer(), current: () => offer().forHost };
-	};
-};
-const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
-	const file = { path, name: (0,ssh_config/* withTilde */.tQ)(path, env) };
-	let text;
-	try {
-		text = textIfThere(path);
-		file.publicKey = publicKeyIn(text) ?? publicKeyIn(textIfThere(`${path}.pub`));
-	}
-	catch (error) {
-		return { ...file, problem: `cannot be read (${error.facts.why})` };
-	}
-	if (text === undefined)
-		return file;
-	const plain = (0,private_key/* checkPrivateKey */.f)(text);
-	const isEncrypted = !plain.ok && plain.kind === 'needs-passphrase';
-	const check = isEncrypted && passphrase !== '' ? (0,private_key/* checkPrivateKey */.f)(text, passphrase) : plain;
-	if (check.ok)
-		return { ...file, key: check.key, publicKey: check.key.key.getPublicSSH() };
-	if (!isEncrypted)
-		return { ...file, problem: `cannot be used (${check.problem})` };
-	file.problem = `is encrypted, and needs its passphrase or "${(0,advised_command/* shell */.vf) `ssh-add ${path}`}"`;
-	if (prompt === undefined)
-		return file;
-	const encrypted = text;
-	let asking;
-	file.unlock = () => (asking ??= inTurn(async () => {
-		const opened = await askPassphraseOf(prompt, file.name, encrypted);
-		file.unlock = undefined;
-		if (opened === undefined)
-			return;
-		keepSecret(opened.passphrase);
-		file.key = opened.key;
-		file.publicKey = opened.key.key.getPublicSSH();
-	}));
-	return file;
-};
-const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
-	const heldFor = ({ publicKey }) => agent.identities.filter((held) => publicKey?.equals(held.publicKey));
-	const identitiesOf = (file) => {
-		const { publicKey, key, unlock } = file;
-		const held = heldFor(file);
-		if (publicKey && key)
-			return [
-				...held.filter(({ certificate }) => certificate),
-				{ publicKey, sign: (data) => (0,ssh_agent/* signWithKey */.Ft)(key.key, data) },
-			];
-		if (held.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test((0,wire/* keyTypeOf */.zj)(publicKey)))
-			return held;
-		return [{ publicKey, sign: () => Promise.reject(new keyring/* KeyLocked */.S(unlock)) }];
-	};
-	const needsQuestion = (file) => Number(!file.key && heldFor(file).length === 0);
-	const offersOf = (files) => files
-		.toSorted((a, b) => needsQuestion(a) - needsQuestion(b))
-		.flatMap((file) => identitiesOf(file).map((identity) => ({ identity, place: file.name })));
-	const offers = [
-		...offersOf(named),
-		...(filesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
-		...offersOf(usual),
-	];
-	const blobOf = ({ publicKey, certificate }) => certificate?.blob ?? publicKey;
-	const distinct = offers
-		.flatMap(({ identity, place }) => [
-		...certificates
-			.filter((certificate) => certificate.key.equals(identity.publicKey) && isValid(certificate))
-			.map((certificate) => ({ identity: { ...identity, certificate }, place })),
-		{ identity, place },
-	])
-		.filter(({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at);
-	const identities = distinct.map(({ identity }) => identity);
-	const places = [...new Set(distinct.map(({ place }) => place))];
-	const unused = [...named, ...usual].filter((file) => identitiesOf(file).length === 0);
-	const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name);
-	const problems = [
-		...unused.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
-		...certificates.flatMap((certificate) => isValid(certificate) ? [] : `a certificate ${(0,wire/* whySshCertificateUnusable */.dt)(certificate, new Date())}`),
-		...(agent.problem === undefined ? [] : [agent.problem]),
-	];
-	const lacks = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])];
-	const tried = places.length > 0 ? `the server rejected the keys from ${places.join(', ')}` : 'no key is left';
-	const likely = identities[0]?.certificate ? undefined : named.find(({ key }) => key)?.key;
-	const forHost = { identities, likely, account: [tried, ...lacks].join('; ') };
-	const unusable = unused.flatMap((file) => named.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
-	return { forHost, places, lacks, unusable };
-};
-
-;// CONCATENATED MODULE: ./src/terminal/default-keys.ts
-
-
-
-
-const findDefaultKeys = async (source, around) => {
-	const { read, given } = source;
-	const { env } = around;
-	const nothing = { source, keyring: undefined, line: '', caKeyLack: undefined };
-	// An empty --ssh-private-key is usually an unset variable, and must not select another key.
-	const hasKeyInput = given.includes('ssh-private-key') || source.empty.includes('ssh-private-key');
-	if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK'])
-		return nothing;
-	const { places, current } = await identityFinder({ ...around, passphrase: read('ssh-passphrase') })({
-		named: [],
-		usual: ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
-		agentSocket: undefined,
-		filesOnly: false,
-		certificates: [(0,ssh/* cleanSshCertificate */.ns)(read('ssh-certificate'))],
-	});
-	if (places.length === 0)
-		return nothing;
-	return { ...nothing, keyring: current, line: `Using SSH keys from ${places.join(', ')}.` };
-};
 
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
@@ -1119,10 +894,18 @@ var parse = __webpack_require__(13718);
 var secret_text = __webpack_require__(94165);
 // EXTERNAL MODULE: ./src/inputs/secrets.ts
 var secrets = __webpack_require__(73332);
+// EXTERNAL MODULE: ./src/inputs/ssh.ts
+var ssh = __webpack_require__(18043);
 // EXTERNAL MODULE: ./src/inputs/table.ts
 var table = __webpack_require__(85541);
+// EXTERNAL MODULE: ./src/inputs/tilde.ts
+var tilde = __webpack_require__(39039);
 // EXTERNAL MODULE: ./src/ssh/known-hosts.ts
 var known_hosts = __webpack_require__(62979);
+// EXTERNAL MODULE: ./src/ssh/private-key.ts
+var private_key = __webpack_require__(63907);
+// EXTERNAL MODULE: ./src/terminal/identities.ts
+var identities = __webpack_require__(37924);
 // EXTERNAL MODULE: external "node:fs"
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: ./src/pki/ca-bundle.ts
@@ -1151,7 +934,7 @@ const pathsOfKept = (notes, input) => [
 ];
 const readKept = (notes, input) => pathsOfKept(notes, input).flatMap((path) => {
 	// A note may name a pipe, as `@<(command)` gives it, which means something else in every process.
-	const text = isPlainFile(path) ? textIfThere(path) : undefined;
+	const text = isPlainFile(path) ? (0,identities/* textIfThere */.hc)(path) : undefined;
 	return text === undefined ? [] : { path, text };
 });
 const isPlainFile = (path) => {
@@ -1163,7 +946,7 @@ const isPlainFile = (path) => {
 	}
 };
 const parseKeyNote = (text, env) => {
-	const { hosts, folder, files, user } = (0,src_text/* jsonFields */.yX)(text.trim());
+	const { hosts, folder, files, user, identityFiles } = (0,src_text/* jsonFields */.yX)(text.trim());
 	if (!Array.isArray(hosts) || typeof folder !== 'string')
 		return undefined;
 	const absolute = (path) => (0,external_node_path_.resolve)((0,key_notes/* keyNotesFolder */.TP)(env), (0,tilde/* expandTilde */.X)(path, env));
@@ -1171,10 +954,12 @@ const parseKeyNote = (text, env) => {
 		const path = files?.[name];
 		return typeof path === 'string' ? [[name, absolute(path)]] : [];
 	});
+	const byLogin = Object.entries(identityFiles ?? {}).map(([login, list]) => [login, [list].flat().map(String).map(absolute)]);
 	return {
 		hosts: hosts.map(String),
 		folder: absolute(folder),
 		files: Object.fromEntries(paths),
+		identityFiles: Object.fromEntries(byLogin),
 		...(typeof user === 'string' && { user }),
 	};
 };
@@ -1185,7 +970,7 @@ const readKeyNotes = (env) => {
 		.map((name) => (0,external_node_path_.join)(root, name))
 		.filter((path) => path.endsWith('.json') && isPlainFile(path))
 		.toSorted((a, b) => (0,external_node_fs_.statSync)(b).mtimeMs - (0,external_node_fs_.statSync)(a).mtimeMs)
-		.map((path) => ({ path, note: parseKeyNote(textIfThere(path) ?? '', env) }));
+		.map((path) => ({ path, note: parseKeyNote((0,identities/* textIfThere */.hc)(path) ?? '', env) }));
 	const notes = written.flatMap(({ note }) => note ?? []);
 	const unnoted = names
 		.filter((name) => !name.endsWith('.json') && !notes.some(({ folder }) => folder === (0,external_node_path_.join)(root, name)))
@@ -1211,6 +996,8 @@ const isKeyOf = (certificates, text) => {
 	return (key !== undefined && (0,certificate/* certificatesIn */.Yc)((0,secret_text/* cleanPem */.mE)(certificates)).some(({ x509 }) => x509.checkPrivateKey(key)));
 };
 
+// EXTERNAL MODULE: ./src/terminal/ssh-config.ts
+var ssh_config = __webpack_require__(14345);
 // EXTERNAL MODULE: ./src/terminal/ssh-route.ts
 var ssh_route = __webpack_require__(61118);
 ;// CONCATENATED MODULE: ./src/terminal/find-keys.ts
@@ -1232,6 +1019,12 @@ var ssh_route = __webpack_require__(61118);
 
 
 
+const newSearch = (known) => ({
+	...known,
+	texts: {},
+	from: {},
+	sources: [],
+});
 const findKeys = async (source, around) => {
 	const isSaid = (name) => source.given.includes(name) || name in source.origins;
 	const said = (name) => (isSaid(name) ? source.read(name) : '');
@@ -1241,18 +1034,8 @@ const findKeys = async (source, around) => {
 	];
 	const { notes, damaged } = notesOfCluster(addresses, said('ca-cert'), around.env);
 	const warnings = damaged.map((path) => `${path} is not a note that init has written, and is ignored`);
-	const search = {
-		...around,
-		said,
-		isSaid,
-		notes,
-		address: addresses[0] ?? 'ADDRESS',
-		texts: {},
-		from: {},
-		sources: [],
-		warnings,
-	};
-	const keyring = await findLogins(search);
+	const search = newSearch({ ...around, said, isSaid, notes, address: addresses[0] ?? 'ADDRESS', warnings });
+	const { keyring } = await findLogins(search);
 	const caKeyLack = findCertificates(search, source);
 	const read = (name) => search.texts[name]?.trim() ?? source.read(name);
 	(0,secrets/* secretTexts */.V)(read).forEach(around.keepSecret);
@@ -1267,6 +1050,13 @@ const findKeys = async (source, around) => {
 		line: search.sources.length > 0 ? `Using ${search.sources.join('; ')}.` : '',
 		caKeyLack,
 	};
+};
+const findLoginForInit = async (read, keyFile, finder) => {
+	const files = keyFile === undefined ? {} : { 'ssh-private-key': keyFile };
+	const notes = [{ hosts: [], folder: (0,key_notes/* keyNotesFolder */.TP)(finder.env), files }];
+	const isSaid = (name) => read(name) !== '';
+	const search = newSearch({ ...finder, said: read, isSaid, notes, address: '', warnings: [] });
+	return { ...(await findLogins(search)), texts: search.texts, warnings: search.warnings };
 };
 const findCertificates = (search, source) => {
 	const { said, isSaid, notes, texts, env } = search;
@@ -1344,14 +1134,14 @@ const findLogins = async (search) => {
 	const route = await (0,ssh_route.findRoute)((name) => (name === 'ssh-user' ? user : said(name)), env);
 	// The inputs are refused then, and a key that was not looked for is not among their problems.
 	if (route === undefined)
-		return said('hosts') === '' ? undefined : () => undefined;
+		return { keyring: said('hosts') === '' ? undefined : () => undefined, stops: [] };
 	Object.assign(search.texts, route.texts);
 	if (route.texts['ssh-proxy-command'])
 		search.from['ssh-proxy-command'] = `the ProxyCommand of ${ssh_config/* SSH_CONFIG */.QR}`;
 	const keyring = await findSshKeys(search, route.stops);
 	findHostKeys(search, route.stops);
 	tellRoute(search, route);
-	return keyring;
+	return { keyring, stops: route.stops };
 };
 const tellRoute = ({ sources }, { stops, texts }) => {
 	const changed = [
@@ -1368,22 +1158,23 @@ const tellRoute = ({ sources }, { stops, texts }) => {
 const findSshKeys = async (search, stops) => {
 	const { said, notes, env } = search;
 	await askForGivenKey(search);
-	const find = identityFinder({ ...search, passphrase: said('ssh-passphrase') });
+	const find = (0,identities/* identityFinder */.Nj)({ ...search, passphrase: said('ssh-passphrase') });
 	const kept = pathsOfKept(notes, 'ssh-private-key').filter(isPlainFile);
 	const certificates = [
 		(0,ssh/* cleanSshCertificate */.ns)(said('ssh-certificate')),
 		...readKept(notes, 'ssh-certificate').map(({ text }) => text),
 	];
 	const open = stops.filter(({ isOwnJump }) => isOwnJump || said('ssh-private-key') === '');
-	const found = await Promise.all(open.map(({ identityFiles, identitiesOnly, agentSocket, certificateFiles, isOwnJump }) => find({
-		named: [...new Set(isOwnJump ? identityFiles : [...kept, ...identityFiles])],
+	const noted = (target) => notes.flatMap((note) => note.identityFiles?.[(0,known_hosts/* formatTarget */.P4)(target)] ?? []);
+	const found = await Promise.all(open.map(({ target, identityFiles, identitiesOnly, agentSocket, certificateFiles, isOwnJump }) => find({
+		named: [...new Set(isOwnJump ? identityFiles : [...kept, ...identityFiles, ...noted(target)])],
 		usual: [
 			...(identityFiles.length > 0 ? [] : ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env))),
 			...(isOwnJump ? kept : []),
 		],
 		agentSocket,
 		filesOnly: identitiesOnly,
-		certificates: [...certificates, ...certificateFiles.map((path) => textIfThere(path) ?? '')],
+		certificates: [...certificates, ...certificateFiles.map((path) => (0,identities/* textIfThere */.hc)(path) ?? '')],
 	})));
 	const places = [...new Set(found.flatMap((one) => one.places))];
 	if (places.length > 0)
@@ -1408,7 +1199,7 @@ const askForGivenKey = async ({ said, prompt, texts }) => {
 	const check = (0,private_key/* checkPrivateKey */.f)(text);
 	if (check.ok || check.kind !== 'needs-passphrase')
 		return;
-	texts['ssh-passphrase'] = (await askPassphraseOf(prompt, 'ssh-private-key', text))?.passphrase ?? '';
+	texts['ssh-passphrase'] = (await (0,identities/* askPassphraseOf */.xX)(prompt, 'ssh-private-key', text))?.passphrase ?? '';
 };
 const findHostKeys = (search, stops) => {
 	const { said, isSaid, notes, env } = search;
@@ -1422,7 +1213,7 @@ const findHostKeys = (search, stops) => {
 			continue;
 		const ofInit = pathsOfKept(notes, 'ssh-known-hosts');
 		for (const path of [...ofInit, ...stop.knownHostsFiles]) {
-			const text = isPlainFile(path) ? (textIfThere(path) ?? '') : '';
+			const text = isPlainFile(path) ? ((0,identities/* textIfThere */.hc)(path) ?? '') : '';
 			const own = (0,ssh_route/* hostKeyLines */.t)(stop, text, ofInit.includes(path));
 			if (text !== '' || !path.startsWith('/etc/'))
 				looked.add((0,ssh_config/* withTilde */.tQ)(path, env));
@@ -1442,6 +1233,55 @@ const revocationsIn = (text) => text
 	.split('\n')
 	.filter((line) => line.trim().startsWith('@revoked') && (0,known_hosts/* parseKnownHosts */.uJ)(line).problems.length === 0);
 
+
+/***/ }),
+
+/***/ 35993:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  readWithFoundKeys: function() { return /* binding */ readWithFoundKeys; }
+});
+
+// EXTERNAL MODULE: ./src/time/abort.ts
+var abort = __webpack_require__(2343);
+// EXTERNAL MODULE: ./src/inputs/ssh.ts
+var ssh = __webpack_require__(18043);
+// EXTERNAL MODULE: ./src/inputs/tilde.ts
+var tilde = __webpack_require__(39039);
+// EXTERNAL MODULE: ./src/terminal/identities.ts
+var identities = __webpack_require__(37924);
+// EXTERNAL MODULE: ./src/terminal/ssh-config.ts
+var ssh_config = __webpack_require__(14345);
+;// CONCATENATED MODULE: ./src/terminal/default-keys.ts
+
+
+
+
+const findDefaultKeys = async (source, around) => {
+	const { read, given } = source;
+	const { env } = around;
+	const nothing = { source, keyring: undefined, line: '', caKeyLack: undefined };
+	// An empty --ssh-private-key is usually an unset variable, and must not select another key.
+	const hasKeyInput = given.includes('ssh-private-key') || source.empty.includes('ssh-private-key');
+	if (read('hosts') === '' || hasKeyInput || env['SSH_AUTH_SOCK'])
+		return nothing;
+	const { places, current } = await (0,identities/* identityFinder */.Nj)({ ...around, passphrase: read('ssh-passphrase') })({
+		named: [],
+		usual: ssh_config/* DEFAULT_KEY_FILES */.QS.map((path) => (0,tilde/* expandTilde */.X)(path, env)),
+		agentSocket: undefined,
+		filesOnly: false,
+		certificates: [(0,ssh/* cleanSshCertificate */.ns)(read('ssh-certificate'))],
+	});
+	if (places.length === 0)
+		return nothing;
+	return { ...nothing, keyring: current, line: `Using SSH keys from ${places.join(', ')}.` };
+};
+
+// EXTERNAL MODULE: ./src/terminal/find-keys.ts + 1 modules
+var find_keys = __webpack_require__(45000);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/found-inputs.ts
@@ -1451,7 +1291,7 @@ var question = __webpack_require__(47170);
 
 const readWithFoundKeys = async ({ ci, source, signal, keepSecret, parse }) => {
 	const { log, promptForKey } = promptingAmidWork(ci, (0,question/* promptOfProcess */.B)());
-	const find = source.cluster ? findKeys : findDefaultKeys;
+	const find = source.cluster ? find_keys/* findKeys */.W : findDefaultKeys;
 	const finding = find(source, { env: process.env, prompt: promptForKey, keepSecret });
 	const { line, caKeyLack, ...found } = await (0,abort/* untilAborted */.Eu)(finding, signal);
 	// A mistyped argument has nothing to do with the keys.
@@ -1481,6 +1321,204 @@ const promptingAmidWork = (ci, prompt) => {
 		});
 	};
 	return { log, promptForKey };
+};
+
+
+/***/ }),
+
+/***/ 37924:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Nj: function() { return /* binding */ identityFinder; },
+/* harmony export */   hc: function() { return /* binding */ textIfThere; },
+/* harmony export */   xX: function() { return /* binding */ askPassphraseOf; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(89710);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
+/* harmony import */ var _inputs_source_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70756);
+/* harmony import */ var _ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63263);
+/* harmony import */ var _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23103);
+/* harmony import */ var _ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(63907);
+/* harmony import */ var _ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(63529);
+/* harmony import */ var _ssh_config_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(14345);
+
+
+
+
+
+
+
+
+
+const textIfThere = (path) => {
+	try {
+		return (0,_inputs_source_js__WEBPACK_IMPORTED_MODULE_2__/* .readTextFile */ .Gu)(path);
+	}
+	catch (error) {
+		const { code = (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorSentence */ .O8)(error) } = error;
+		if (code === 'ENOENT' || code === 'ENOTDIR')
+			return undefined;
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what: `cannot read ${path}`, why: code });
+	}
+};
+const TRIES = 3;
+const askPassphraseOf = async (prompt, name, text) => {
+	for (let tries = 0; tries < TRIES; tries++) {
+		const passphrase = await prompt(`${tries > 0 ? 'That was wrong. ' : ''}Passphrase of ${name}: `, 'secret');
+		if (passphrase === '')
+			break;
+		const check = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text, passphrase);
+		if (check.ok)
+			return { passphrase, key: check.key };
+	}
+	return undefined;
+};
+const USABLE_TYPE = /^(?:ssh-ed25519|ssh-rsa|ecdsa-sha2-nistp\d{3})$/;
+const OPENSSH_MAGIC = 'openssh-key-v1\0';
+const publicKeyIn = (text = '') => {
+	const [type, encoded = ''] = text.trim().split(' ');
+	const listed = Buffer.from(encoded, 'base64');
+	if (type !== '' && (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(listed) === type)
+		return listed;
+	const bytes = Buffer.from(text.split('-----')[2] ?? '', 'base64');
+	if (bytes.toString('latin1', 0, OPENSSH_MAGIC.length) !== OPENSSH_MAGIC)
+		return undefined;
+	try {
+		const fields = (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .fieldReader */ .AL)(bytes.subarray(OPENSSH_MAGIC.length));
+		// The cipher, the function that derives its key, that function's options, and the number of keys.
+		for (const skip of [fields.string, fields.string, fields.string, fields.uint32])
+			skip();
+		return fields.string();
+	}
+	catch {
+		return undefined;
+	}
+};
+const readAgent = async (socket) => {
+	if (socket === undefined)
+		return { identities: [], problem: 'there is no SSH agent (SSH_AUTH_SOCK)' };
+	try {
+		const all = (await (0,_ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__/* .agentIdentities */ .iK)(socket)).map((blob) => {
+			const certificate = (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .parseSshCertificate */ .pU)(blob);
+			const publicKey = certificate?.key ?? blob;
+			return { publicKey, certificate, sign: (data) => (0,_ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__/* .signByAgent */ .WT)(socket, publicKey, blob, data) };
+		});
+		const usable = all.filter(({ publicKey, certificate }) => USABLE_TYPE.test((0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(publicKey)) && isValid(certificate));
+		const identities = usable.toSorted((a, b) => Number(!a.certificate) - Number(!b.certificate));
+		if (usable.length < all.length)
+			return { identities, problem: "the agent's hardware tokens and expired certificates cannot be used" };
+		return { identities, ...(all.length === 0 && { problem: 'the agent has no key' }) };
+	}
+	catch (error) {
+		return { identities: [], problem: `the agent does not answer (${(0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorSentence */ .O8)(error)})` };
+	}
+};
+const isValid = (certificate) => certificate === undefined || (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .whySshCertificateUnusable */ .dt)(certificate, new Date()) === undefined;
+const identityFinder = (finder) => {
+	let lastQuestion = Promise.resolve();
+	const inTurn = (ask) => (lastQuestion = lastQuestion.then(ask));
+	const fileAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .remembered */ .H)((path) => readKeyFile(path, finder, inTurn));
+	const agentAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .remembered */ .H)(readAgent);
+	return async (places) => {
+		const agent = await agentAt(places.agentSocket);
+		const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)];
+		// An encrypted PEM file hides its public key too, so no host can be asked whether it is needed.
+		const hasOthers = agent.identities.length > 0 || [...named, ...usual].some(({ publicKey }) => publicKey);
+		for (const file of hasOthers ? named : [...named, ...usual])
+			if (!file.publicKey)
+				await file.unlock?.();
+		const certificates = [
+			...places.certificates,
+			...[...named, ...usual].map(({ path }) => textIfThere(`${path}-cert.pub`) ?? ''),
+		].flatMap((text) => (0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .readSshCertificate */ .e)(text) ?? []);
+		const offer = () => arrangeKeys({ named, usual, agent, certificates, filesOnly: places.filesOnly });
+		return { ...offer(), current: () => offer().forHost };
+	};
+};
+const readKeyFile = (path, { env, prompt, passphrase, keepSecret }, inTurn) => {
+	const file = { path, name: (0,_ssh_config_js__WEBPACK_IMPORTED_MODULE_7__/* .withTilde */ .tQ)(path, env) };
+	let text;
+	try {
+		text = textIfThere(path);
+		file.publicKey = publicKeyIn(text) ?? publicKeyIn(textIfThere(`${path}.pub`));
+	}
+	catch (error) {
+		return { ...file, problem: `cannot be read (${error.facts.why})` };
+	}
+	if (text === undefined)
+		return file;
+	const plain = (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text);
+	const isEncrypted = !plain.ok && plain.kind === 'needs-passphrase';
+	const check = isEncrypted && passphrase !== '' ? (0,_ssh_private_key_js__WEBPACK_IMPORTED_MODULE_5__/* .checkPrivateKey */ .f)(text, passphrase) : plain;
+	if (check.ok)
+		return { ...file, key: check.key, publicKey: check.key.key.getPublicSSH() };
+	if (!isEncrypted)
+		return { ...file, problem: `cannot be used (${check.problem})` };
+	file.problem = `is encrypted, and needs its passphrase or "${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ssh-add ${path}`}"`;
+	if (prompt === undefined)
+		return file;
+	const encrypted = text;
+	let asking;
+	file.unlock = () => (asking ??= inTurn(async () => {
+		const opened = await askPassphraseOf(prompt, file.name, encrypted);
+		file.unlock = undefined;
+		if (opened === undefined)
+			return;
+		keepSecret(opened.passphrase);
+		file.key = opened.key;
+		file.publicKey = opened.key.key.getPublicSSH();
+	}));
+	return file;
+};
+const arrangeKeys = ({ named, usual, agent, certificates, filesOnly }) => {
+	const heldFor = ({ publicKey }) => agent.identities.filter((held) => publicKey?.equals(held.publicKey));
+	const identitiesOf = (file) => {
+		const { publicKey, key, unlock } = file;
+		const held = heldFor(file);
+		if (publicKey && key)
+			return [
+				...held.filter(({ certificate }) => certificate),
+				{ publicKey, sign: (data) => (0,_ssh_agent_js__WEBPACK_IMPORTED_MODULE_3__/* .signWithKey */ .Ft)(key.key, data) },
+			];
+		if (held.length > 0 || !publicKey || !unlock || !USABLE_TYPE.test((0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .keyTypeOf */ .zj)(publicKey)))
+			return held;
+		return [{ publicKey, sign: () => Promise.reject(new _ssh_keyring_js__WEBPACK_IMPORTED_MODULE_4__/* .KeyLocked */ .S(unlock)) }];
+	};
+	const needsQuestion = (file) => Number(!file.key && heldFor(file).length === 0);
+	const offersOf = (files) => files
+		.toSorted((a, b) => needsQuestion(a) - needsQuestion(b))
+		.flatMap((file) => identitiesOf(file).map((identity) => ({ identity, place: file.name })));
+	const offers = [
+		...offersOf(named),
+		...(filesOnly ? [] : agent.identities.map((identity) => ({ identity, place: 'the agent' }))),
+		...offersOf(usual),
+	];
+	const blobOf = ({ publicKey, certificate }) => certificate?.blob ?? publicKey;
+	const distinct = offers
+		.flatMap(({ identity, place }) => [
+		...certificates
+			.filter((certificate) => certificate.key.equals(identity.publicKey) && isValid(certificate))
+			.map((certificate) => ({ identity: { ...identity, certificate }, place })),
+		{ identity, place },
+	])
+		.filter(({ identity }, at, all) => all.findIndex((one) => blobOf(one.identity).equals(blobOf(identity))) === at);
+	const identities = distinct.map(({ identity }) => identity);
+	const places = [...new Set(distinct.map(({ place }) => place))];
+	const unused = [...named, ...usual].filter((file) => identitiesOf(file).length === 0);
+	const missing = unused.filter(({ problem }) => problem === undefined).map(({ name }) => name);
+	const problems = [
+		...unused.flatMap(({ name, problem }) => (problem === undefined ? [] : `${name} ${problem}`)),
+		...certificates.flatMap((certificate) => isValid(certificate) ? [] : `a certificate ${(0,_ssh_wire_js__WEBPACK_IMPORTED_MODULE_6__/* .whySshCertificateUnusable */ .dt)(certificate, new Date())}`),
+		...(agent.problem === undefined ? [] : [agent.problem]),
+	];
+	const lacks = [...problems, ...(missing.length > 0 ? [`there is no ${missing.join(', ')}`] : [])];
+	const tried = places.length > 0 ? `the server rejected the keys from ${places.join(', ')}` : 'no key is left';
+	const likely = identities[0]?.certificate ? undefined : named.find(({ key }) => key)?.key;
+	const forHost = { identities, likely, account: [tried, ...lacks].join('; ') };
+	const unusable = unused.flatMap((file) => named.includes(file) && file.problem ? `${file.name} ${file.problem}` : []);
+	return { forHost, places, lacks, unusable };
 };
 
 
@@ -1789,4 +1827,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');

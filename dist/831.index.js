@@ -2500,7 +2500,7 @@ const runOperation = async (job, { yes }) => {
 			const { performDescribed } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 86973));
 			return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse });
 		}
-		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 92919));
+		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
 		const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse });
 		return (0,run_operations/* performOperation */.R)(start(inputs, log), inputs.desired);
 	};
@@ -2570,7 +2570,11 @@ const runCommandLine = async (commandLine) => {
 	else if (asksFor === 'init') {
 		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(18), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
-		process.exitCode = await init(commandLine, (read) => findRoute(read, process.env));
+		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 45000));
+		process.exitCode = await init(commandLine, {
+			findRoute: (read) => findRoute(read, process.env),
+			findLogin: findLoginForInit,
+		});
 	}
 	else if (asksFor === 'completion')
 		process.stdout.write(clusterNamesToComplete(process.env));
@@ -10119,7 +10123,7 @@ const evaluateHealth = (signals) => {
 		...all.filter(isNote).map(health_finding/* findingMessage */.pG),
 	];
 	return {
-		healthy: errors.length === 0 && state.endpoints.every(({ healthy }) => healthy),
+		healthy: errors.length === 0,
 		...state,
 		problems: errors.map((error) => ({
 			kind: error.kind,
@@ -41444,4 +41448,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ece951942ccca0c2428751f7cdb758daf3448ae2a8fe839a763843b18dbfe205') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -40,6 +40,8 @@ export interface StartedRun {
 export interface StartOptions {
   /** Additional environment variables for the action. */
   readonly env?: Readonly<Record<string, string>>
+  /** The job's checkout, in which the main step runs. Defaults to an empty directory. */
+  readonly workspace?: string
   /** The action's metadata file, absolute or relative to the repository root. Defaults to `action.yml`. */
   readonly action?: string
   /** The directory of another bundle to run instead of ours. */
@@ -66,7 +68,15 @@ export const CANCEL = { sigtermAfterMs: 7500, sigkillAfterMs: 10_000 } as const
  */
 export const start = async (
   inputs: Readonly<Record<string, string>>,
-  { env: extraEnv = {}, action = 'action.yml', dist, node = NODE, onText, post: postStep }: StartOptions = {},
+  {
+    env: extraEnv = {},
+    workspace,
+    action = 'action.yml',
+    dist,
+    node = NODE,
+    onText,
+    post: postStep,
+  }: StartOptions = {},
 ): Promise<StartedRun> => {
   const home = await mkdtemp(join(tmpdir(), 'etcd-deploy-runner-'))
   const described = await readAction(action)
@@ -86,13 +96,13 @@ export const start = async (
     GITHUB_REPOSITORY: 'org/repo',
     GITHUB_RUN_ID: '42',
     GITHUB_ACTOR: 'octocat',
-    GITHUB_WORKSPACE: home,
+    GITHUB_WORKSPACE: workspace ?? home,
     RUNNER_TEMP: home,
     RUNNER_TOOL_CACHE: process.env['E2E_TOOL_CACHE'] ?? join(home, 'tool-cache'),
     ...inputEnvironment(described, inputs),
     ...extraEnv,
   }
-  const child = spawnAction([node, entryOf(action, main, dist)], home, env)
+  const child = spawnAction([node, entryOf(action, main, dist)], workspace ?? home, env)
   let log = ''
   const listeners = new Set<() => void>()
   const take = (chunk: Buffer): void => {

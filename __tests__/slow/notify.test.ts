@@ -45,6 +45,30 @@ it('notify: issue reports invalid inputs once, without a secret', async () => {
   expect(shown(result) + JSON.stringify(github.issues)).not.toContain(TOKEN)
 })
 
+it.each([
+  ['issue', 'health'],
+  ['comment', 'plan'],
+])(
+  "notify: %s hides a secret in a command's error, as the log and the outputs do",
+  async (notify, operation) => {
+    const { github, env } = await startJob()
+    const secret = 'correcthorsebattery'
+    const result = await run(
+      {
+        ...UNREACHABLE,
+        operation,
+        notify,
+        'sudo-password': secret,
+        'ssh-proxy-command': `echo denied for ${secret} >&2; false %h`,
+      },
+      { env },
+    )
+    const posts = [...github.issues, ...github.comments].map(({ body }) => body.replaceAll('&#42;', '*'))
+    expect(posts).toEqual([expect.stringMatching(/denied\s+for\s+\*\*\*/)])
+    expect(shown(result) + posts.join()).not.toContain(secret)
+  },
+)
+
 it("a failed notification keeps the operation's error, and hides a token that the server echoes", async () => {
   const { github, env } = await startJob()
   deny(github, /issues/, { status: 403, body: { message: `${TOKEN} may not\n::error::do that` } })
@@ -108,12 +132,11 @@ it.each(['clusters/etcd.yml', 'clusters/production/args', '.github/workflows/dep
     github.files[MERGE] = { 'clusters/etcd.yml': 'same', [changed]: 'approved' }
     github.files[github.tip] = { 'clusters/etcd.yml': 'same', [changed]: 'reverted' }
     const rerun = {
-      GITHUB_WORKSPACE: folder,
       GITHUB_RUN_ATTEMPT: '2',
       GITHUB_WORKFLOW_REF: 'org/repo/.github/workflows/deploy.yml@refs/heads/main',
     }
     const inputs = { ...UNREACHABLE, config, cluster: 'production', 'expect-plan': 'pull-request' }
-    const result = await run(inputs, { env: { ...env, ...rerun } })
+    const result = await run(inputs, { workspace: folder, env: { ...env, ...rerun } })
     expect(result.errors).toEqual([
       [
         'expect-plan found no approved plan.',

@@ -32,7 +32,7 @@ const ENTRIES: Readonly<Record<Operation, Entry>> = {
   status: { does: 'shows the members in a table, without waiting for them', examples: ['', 'production'] },
   health: {
     does: 'checks every member, and fails unless all are healthy',
-    examples: ['', 'production --max-snapshot-age 26h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
+    examples: ['', 'production --max-snapshot-age 48h', '--hosts 192.168.1.1,192.168.1.2,192.168.1.3'],
   },
   diagnose: {
     does: 'explains why the cluster is full or slow, and how to fix it',

@@ -11,7 +11,7 @@ import { shownLog } from '../support/shape.js'
 import type { Account, Gitea } from './server.js'
 
 const FILE = 'etcd-clusters.yml'
-const PATIENCE = { timeout: 120_000, interval: 250 }
+export const PATIENCE = { timeout: 120_000, interval: 250 }
 const TRIGGERS = {
   ready: '{ push: { branches: [main], paths: [.gitea/workflows/ready.yml] } }',
   plan: 'pull_request_target',
@@ -19,11 +19,16 @@ const TRIGGERS = {
   health: 'workflow_dispatch',
 }
 
-interface Task {
+export interface Task {
   readonly id: string
   readonly context: Readonly<Record<string, string>> & {
     readonly event: { readonly pull_request?: { readonly head: { readonly sha: string } } }
   }
+}
+
+export interface JobResult extends RunResult {
+  /** Selects "Re-run all jobs" for this job's run. */
+  readonly rerun: () => Promise<void>
 }
 
 export interface Post {
@@ -33,7 +38,7 @@ export interface Post {
   readonly updated_at: string
 }
 
-const registerRunner = async ({ url }: Gitea, token: string) => {
+export const registerRunner = async ({ url }: Gitea, token: string) => {
   const send = async <T>(method: string, body: object, headers = {}): Promise<T> => {
     const response = await fetch(`${url}/api/actions/runner.v1.RunnerService/${method}`, {
       method: 'POST',
@@ -52,16 +57,13 @@ const registerRunner = async ({ url }: Gitea, token: string) => {
   return {
     nextTask: (): Promise<Task> =>
       vi.waitUntil(async () => (await send<{ task?: Task }>('FetchTask', {}, login)).task, PATIENCE),
-    finish: ({ id }: Task) =>
-      send(
-        'UpdateTask',
-        { state: { id, result: 'RESULT_SUCCESS', stoppedAt: new Date().toISOString() } },
-        login,
-      ),
+    finish: ({ id }: Task, result = 'RESULT_SUCCESS') =>
+      send('UpdateTask', { state: { id, result, stoppedAt: new Date().toISOString() } }, login),
   }
 }
 
-const VARIABLES = 'api_url server_url repository run_id run_number actor sha ref event_name'.split(' ')
+const VARIABLES =
+  'api_url server_url repository run_id run_number run_attempt actor sha ref event_name'.split(' ')
 
 const environmentOf = ({ context }: Task, eventPath: string): Record<string, string> => ({
   ...Object.fromEntries(VARIABLES.map((name) => [`GITHUB_${name.toUpperCase()}`, context[name]!])),
@@ -76,6 +78,7 @@ export const createRepository = async (
   gitea: Gitea,
   secrets: Record<string, string>,
   options: StartOptions,
+  triggers: Partial<typeof TRIGGERS> = {},
 ) => {
   const name = `infra-${++count}`
   const as = <T>(account: Account, method: string, path: string, body?: object) =>
@@ -89,10 +92,12 @@ export const createRepository = async (
   })
   await as('ada', 'PUT', 'collaborators/bob', { permission: 'write' })
   await as('ada', 'PUT', 'collaborators/eve', { permission: 'read' })
-  const files = Object.entries(TRIGGERS).map(([job, on]) => ({
+  const files = Object.entries({ ...TRIGGERS, ...triggers }).map(([job, on]) => ({
     operation: 'create',
     path: `.gitea/workflows/${job}.yml`,
-    content: base64(`on: ${on}\njobs: { ${job}: { runs-on: lab, steps: [{ run: 'true' }] } }\n`),
+    content: base64(
+      `name: etcd production ${job}\non: ${on}\njobs: { ${job}: { runs-on: lab, steps: [{ run: 'true' }] } }\n`,
+    ),
   }))
   await as('ada', 'POST', 'contents', { files })
   const { token } = await as<{ token: string }>('ada', 'POST', 'actions/runners/registration-token')
@@ -102,17 +107,21 @@ export const createRepository = async (
   await runner.finish(await runner.nextTask())
   const folder = await mkdtemp(join(tmpdir(), 'etcd-deploy-checkout-'))
   onTestFinished(() => rm(folder, { recursive: true }))
-  const fileAt = (ref: string) =>
-    as<{ sha: string; content: string }>('ada', 'GET', `contents/${FILE}?ref=${ref}`)
+  const fileAt = (ref: string, file: string) =>
+    as<{ sha: string; content: string }>('ada', 'GET', `contents/${file}?ref=${ref}`)
+  const checkOut = async (commit: string): Promise<void> => {
+    const entries = await as<{ name: string; type: string }[]>('ada', 'GET', `contents?ref=${commit}`)
+    for (const entry of entries.filter(({ type }) => type === 'file'))
+      await writeFile(join(folder, entry.name), (await fileAt(commit, entry.name)).content, 'base64')
+  }
 
   /** Runs the action in the next job that Gitea starts, which must be `job`. */
-  const runJob = async (job: keyof typeof TRIGGERS, inputs: Record<string, string>): Promise<RunResult> => {
+  const runJob = async (job: keyof typeof TRIGGERS, inputs: Record<string, string>): Promise<JobResult> => {
     const task = await runner.nextTask()
     const { context } = task
     expect(context['job']).toBe(job)
     const [config, eventPath] = [join(folder, FILE), join(folder, 'event.json')]
-    const { content } = await fileAt(context.event.pull_request?.head.sha ?? context['sha']!)
-    await writeFile(config, Buffer.from(content, 'base64'))
+    await checkOut((job === 'plan' && context.event.pull_request?.head.sha) || context['sha']!)
     await writeFile(eventPath, JSON.stringify(context.event))
     const result = await run(
       {
@@ -123,22 +132,38 @@ export const createRepository = async (
         'github-token': context['token']!,
         ...inputs,
       },
-      { env: { ...options.env, ...environmentOf(task, eventPath) } },
+      { workspace: folder, env: { ...options.env, ...environmentOf(task, eventPath) } },
     )
-    await runner.finish(task)
+    await runner.finish(task, result.exitCode === 0 ? 'RESULT_SUCCESS' : 'RESULT_FAILURE')
     const { post, summary, outputs, report } = result
     expect(JSON.stringify([shownLog(result), post, summary, outputs, report])).not.toContain(context['token'])
-    return result
+    return {
+      ...result,
+      rerun: () => gitea.select('ada', `ada/${name}/actions/runs/${context['run_number']}/rerun`),
+    }
   }
+
+  const comments = (issue: number) => as<Post[]>('ada', 'GET', `issues/${issue}/comments`)
 
   return {
     url: `${gitea.url}/ada/${name}`,
     as,
     runJob,
-    /** Commits the cluster file to `branch`, or to a new branch from it. */
-    push: async (account: Account, text: string, target: { branch: string; new_branch?: string }) => {
-      const sha = (await fileAt(target.branch).catch(() => undefined))?.sha
-      await as(account, sha ? 'PUT' : 'POST', `contents/${FILE}`, { ...target, sha, content: base64(text) })
+    /** Commits a file to `branch`, or to a new branch from it. */
+    push: async (
+      account: Account,
+      text: string,
+      target: { branch: string; new_branch?: string },
+      file = FILE,
+    ) => {
+      const sha = (await fileAt(target.branch, file).catch(() => undefined))?.sha
+      await as(account, sha ? 'PUT' : 'POST', `contents/${file}`, { ...target, sha, content: base64(text) })
+    },
+    /** Times have whole seconds, and an approval must be later than the comment. */
+    approve: async (account: Account, pull: number): Promise<void> => {
+      const times = (await comments(pull)).map(({ updated_at }) => Date.parse(updated_at))
+      await vi.waitUntil(() => Date.now() >= Math.max(...times) + 1000, { timeout: 10_000 })
+      await as(account, 'POST', `pulls/${pull}/reviews`, { event: 'APPROVED' })
     },
     /** Gitea refuses the merge until it has checked for conflicts. */
     merge: (pull: number) =>
@@ -146,7 +171,7 @@ export const createRepository = async (
         () => as('ada', 'POST', `pulls/${pull}/merge`, { Do: 'squash', delete_branch_after_merge: true }),
         PATIENCE,
       ),
-    comments: (issue: number) => as<Post[]>('ada', 'GET', `issues/${issue}/comments`),
+    comments,
     issues: () =>
       as<(Post & { number: number; state: string; title: string })[]>(
         'ada',

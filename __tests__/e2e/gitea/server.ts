@@ -99,7 +99,28 @@ export const startGitea = async (binary: string) => {
     if (!response.ok) throw new Error(`${method} ${path}: ${response.status} ${text}`)
     return JSON.parse(text || 'null') as T
   }
-  return { url, call, stop }
+
+  /** Selects a button of the web interface, for what the API lacks. Throws unless the server accepts it. */
+  const select = async (account: Account, path: string): Promise<void> => {
+    const cookies = new Map<string, string>()
+    const visit = async (page: string, form?: Record<string, string>): Promise<void> => {
+      const response = await fetch(`${url}/${page}`, {
+        redirect: 'manual',
+        headers: { cookie: [...cookies].map((pair) => pair.join('=')).join('; ') },
+        ...(form && { method: 'POST', body: new URLSearchParams(form) }),
+      })
+      const text = await response.text()
+      if (response.status >= 400) throw new Error(`${page}: ${response.status} ${text}`)
+      for (const cookie of response.headers.getSetCookie()) {
+        const [, name = '', value = ''] = /^([^=]+)=([^;]*)/.exec(cookie) ?? []
+        cookies.set(name, value)
+      }
+    }
+    await visit('user/login', { user_name: account, password: PASSWORD })
+    await visit('user/settings')
+    await visit(path, { _csrf: decodeURIComponent(cookies.get('_csrf') ?? '') })
+  }
+  return { url, call, select, stop }
 }
 
 export type Gitea = Awaited<ReturnType<typeof startGitea>>

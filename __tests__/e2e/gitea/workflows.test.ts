@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import type { RunResult } from '../../../lab/runner.js'
 import { e2eLab, resetHosts, VERSION } from '../support/lab.js'
@@ -47,12 +47,7 @@ const pushAgain = async (account: Account): Promise<RunResult> => {
   return plan()
 }
 
-/** Times have whole seconds, and an approval must be later than the comment. */
-const approve = async (account: Account): Promise<void> => {
-  const times = (await repository.comments(PULL)).map(({ updated_at }) => Date.parse(updated_at))
-  await vi.waitUntil(() => Date.now() >= Math.max(...times) + 1000, { timeout: 10_000 })
-  await repository.as(account, 'POST', `pulls/${PULL}/reviews`, { event: 'APPROVED' })
-}
+const approve = (account: Account): Promise<void> => repository.approve(account, PULL)
 
 const mergeAndDeploy = async (): Promise<RunResult> => {
   await repository.merge(PULL)

@@ -9,6 +9,9 @@ import { afterAll, beforeAll, expect } from 'vitest'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { FAILS_AT_START } from '../../../lab/start-failure.js'
+import { run } from '../../../lab/runner.js'
+import { BOT, TOKEN } from '../../forge/github-server.js'
+import { HEAD, MERGE, PULL, releasedComment, startJob } from '../../forge/job.fixture.js'
 import { finding, findingsOf, kindsOf, reportOf } from '../support/findings.js'
 import { disturbed, killing } from '../support/kill-at.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
@@ -42,10 +45,30 @@ step('certificates are renewed without a restart', async () => {
   await expectNoSecretIn(lab, cluster.published)
   const before = await pids(lab)
   cluster.edit({ 'certificate-sans': 'etcd.example.com' })
-  passed(await cluster.underWrites(() => cluster.go('deploy')))
+  const renewed = await cluster.underWrites(() => cluster.go('deploy'))
+  passed(renewed)
+  for (const key of await onAll(lab, `sed -n 2p ${BASE_INPUTS['ca-dir']}/etcd-key.pem`))
+    expect(renewed.masked).toContain(key.trim())
   for (const { subjectAltName } of await servedCertificates(cluster.addresses, cluster.client))
     expect(subjectAltName).toContain('DNS:etcd.example.com')
   expect(await pids(lab)).toEqual(before)
+})
+
+step("a deploy refuses other work than the plan that a pull request's reviewer approved", async () => {
+  const { github, env } = await startJob()
+  const { outputs } = await cluster.go('plan', { 'certificate-sans': 'approved.example.com' })
+  const inputs = { ...cluster.inputs(), 'github-token': TOKEN, 'certificate-sans': 'other.example.com' }
+  github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
+  github.permissions = { bob: 'write' }
+  const config = join(folder, 'etcd-clusters.yml')
+  github.addComment(PULL, BOT, releasedComment(HEAD, outputs['plan-digest']!).replace('production', 'main'))
+  github.addReview('bob', 'APPROVED', HEAD)
+  const options = { env: { ...cluster.options.env, ...env } }
+  const result = await changingNothing(lab, () =>
+    run({ ...inputs, config, 'expect-plan': 'pull-request' }, options),
+  )
+  expect(shownLog(result)).toContain('bob approved the plan')
+  expect(kindsOf(failed(result))).toEqual(['plan-not-approved'])
 })
 
 step('a flag that etcd rejects is rolled back on the first member, and reaches no other', async () => {
