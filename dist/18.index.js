@@ -11526,10 +11526,12 @@ const startableMembers = (desired, observed, members, now) => {
 /* harmony export */   t: function() { return /* binding */ withCrashesChecked; }
 /* harmony export */ });
 /* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
+/* harmony import */ var _staged_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(21745);
+
 
 
 
@@ -11539,47 +11541,128 @@ const withCrashesChecked = (step, observed) => {
 	const { plan } = step;
 	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
 		return step;
-	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', crashFindings(plan, observed));
-	return refusal ? { ...step, plan: refusal } : step;
+	const ofRelease = [...ofUpgrade(plan, observed), ...ofRemovalInUpgrade(plan, observed)];
+	const findings = ofRelease.flatMap((witness) => crashFindings(witness, plan, observed));
+	const ofSettings = ofStagedSettings(plan, observed);
+	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', findings) ??
+		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', ofSettings.flatMap((witness) => crashFindings(witness, plan, observed)));
+	if (refusal)
+		return { ...step, plan: refusal };
+	const unknown = [...ofRelease, ...ofSettings].flatMap(({ history }) => history.isPartial ? `${history.member}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}` : []);
+	const warnings = [...(plan.warnings ?? []), ...new Set(unknown)];
+	return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } };
 };
-const crashFindings = ({ upgrade }, { histories = [] }) => {
+const upgraded = (history, previous) => ({
+	history,
+	change: 'the upgrade',
+	rollBack: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .rollBackVersion */ .RJ)(previous),
+});
+const ofUpgrade = ({ upgrade, rollout, stages }, { histories = [] }) => {
 	const previous = upgrade && versionBeforeUpgrade(upgrade);
 	if (upgrade === undefined || previous === undefined)
 		return [];
-	const { from, to } = upgrade;
-	const isMixed = from.some(({ version }) => version !== previous);
 	return histories.flatMap((history) => {
-		const { member, version, crashes = 0, unread } = history;
-		// In a forecast, an earlier step may have replaced that version.
-		const isCurrent = from.some((now) => now.member === member && now.version === version);
+		// After its replacement, a member may get the version again within its stage. Its crashes still count.
+		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .membersGetting */ .kj)(stages, 'release').every((member) => member === history.member))
+			return [];
+		if (history.version === upgrade.to)
+			return upgraded(history, previous);
 		// In a cluster with mixed versions, a later release for the crashed member may be the fix.
-		if (!isCurrent || (isMixed && version !== to))
-			return [];
-		if (unread !== undefined)
-			return [
-				{
-					kind: 'crashes-unknown',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
-					problem: unread,
-					next: 'run again once its host responds',
-				},
-			];
-		if (crashes === 0)
-			return [];
-		return [
-			{
-				kind: 'crashed-since-change',
-				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
-				problem: `etcd ${version} has crashed since the upgrade: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`,
-				next: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, isMixed ? previous : undefined),
-				advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR,
-			},
-		];
+		return upgrade.from.every(({ version }) => version === history.version)
+			? upgraded(history, undefined)
+			: [];
 	});
+};
+const ofRemovalInUpgrade = (plan, observed) => {
+	const { histories = [], cluster: { statuses = [] } = {} } = observed;
+	const removed = removedByChoice(plan, observed);
+	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map(({ version }) => version));
+	const keepsOld = (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(plan.stages, 'join').length > 0 ||
+		statuses.some(({ member, version }) => version === oldest && !removed.includes(member));
+	return histories
+		.filter(({ version }) => removed.length > 0 && version !== oldest)
+		.filter(({ member }) => removed.includes(member) || !keepsOld)
+		.map((history) => upgraded(history, oldest));
+};
+const removedByChoice = ({ stages }, observed) => isMemberDown(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'remove');
+const isMemberDown = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
+const ofStagedSettings = (plan, observed) => {
+	// Going back to an older release is never refused, whichever flags change with it.
+	if (plan.upgrade && versionBeforeUpgrade(plan.upgrade) === undefined)
+		return [];
+	const ahead = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .membersAhead */ .Fs)(observed, (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .membersGetting */ .kj)(plan.stages, 'unit'), plan.rollout?.remaining);
+	const removed = removedByChoice(plan, observed);
+	return (observed.settingsHistories ?? [])
+		.filter((history) => ahead.includes(history) || (history.state === 'staged' && removed.includes(history.member)))
+		.map((history) => ({ history, change: 'its settings changed', rollBack: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLL_BACK_SETTINGS */ .i_ }));
+};
+const crashFindings = ({ history, change, rollBack }, plan, observed) => {
+	const { member, version, crashes = 0, unread } = history;
+	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member);
+	if (unread !== undefined)
+		return [{ kind: 'crashes-unknown', about, problem: unread, next: 'run again once its host responds' }];
+	if (crashes === 0)
+		return [];
+	const next = (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, rollBack);
+	// The restart operation needs every member to be up, and every host to have a member.
+	const remedy = isMemberDown(observed)
+		? {
+			next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
+			advice: { set: { 'stop-after': '1' }, isFirst: true },
+		}
+		: (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(plan.stages, 'join', 'remove').length > 0
+			? {
+				next: `${next}; for the restart, list the present members in hosts`,
+				advice: { ..._cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR, asBefore: ['hosts'] },
+			}
+			: { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR };
+	const problem = `etcd ${version} has crashed since ${change}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`;
+	return [{ kind: 'crashed-since-change', about, problem, ...remedy }];
 };
 const versionBeforeUpgrade = ({ from, to }) => {
 	const versions = from.map(({ version }) => version);
-	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)(versions, to) ? undefined : versions.find((version) => version !== '' && version !== to);
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)(versions, to) ? undefined : versions.find((version) => version !== '' && version !== to);
+};
+
+
+/***/ }),
+
+/***/ 21745:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Fs: function() { return /* binding */ membersAhead; },
+/* harmony export */   cr: function() { return /* binding */ rolledChanges; },
+/* harmony export */   kj: function() { return /* binding */ membersGetting; },
+/* harmony export */   rI: function() { return /* binding */ stagesSettings; },
+/* harmony export */   u0: function() { return /* binding */ endsStagedSettings; }
+/* harmony export */ });
+const membersGetting = (stages, part) => stages.flatMap((stage) => stage.kind === 'roll'
+	? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
+	: []);
+const isStaged = ({ state }) => state === 'staged';
+const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
+	const getsSettings = histories.filter(({ member }) => next.includes(member));
+	const behind = getsSettings.filter((history) => !isStaged(history));
+	return histories.filter((history) => {
+		const { member, state, upgradedAgoMs = 0 } = history;
+		const isUpdated = !next.includes(member) && !later.includes(member);
+		// If all members are staged, a run was interrupted before it recorded the end of an earlier rollout.
+		if (state === 'staged')
+			return (isUpdated && histories.every(isStaged) ? getsSettings : behind).length > 0;
+		// Without our drop-in, an adopted member has only the settings that it came with.
+		const isUntouched = hosts.some((host) => host.member === member && host.adopted && !host.adopted.override.unitText);
+		const isEarlier = (other) => (other.upgradedAgoMs ?? Infinity) > upgradedAgoMs;
+		return state === 'unknown' && isUpdated && !isUntouched && behind.some(isEarlier);
+	});
+};
+const stagesSettings = (plan, { settingsHistories = [] }) => membersGetting(plan.stages, 'unit').length > 0 &&
+	(plan.rollout !== undefined || settingsHistories.some(isStaged));
+const endsStagedSettings = (plan, observed) => plan.rollout === undefined && stagesSettings(plan, observed);
+const rolledChanges = (plan, observed, member) => {
+	const gets = (part) => membersGetting(plan.stages, part).includes(member);
+	const settings = stagesSettings(plan, observed) ? 'staged-settings' : 'settings';
+	return [...(gets('release') ? ['version'] : []), ...(gets('unit') ? [settings] : [])];
 };
 
 
@@ -12963,12 +13046,14 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
 /* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
 /* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(74445);
+/* harmony import */ var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(21745);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74445);
 /* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(87452);
 /* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
 /* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28903);
+
 
 
 
@@ -13023,9 +13108,17 @@ const observedAfter = (observed, step) => {
 		...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
 		...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
 		...(observed.networks && { networks: observed.networks }),
+		...historiesAfter(observed, step),
 		...(observed.v2Keys && { v2Keys: observed.v2Keys }),
 		...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
 		...(usersUnread !== undefined && { usersUnread }),
+	};
+};
+const historiesAfter = ({ histories, settingsHistories }, { stages }) => {
+	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_17__/* .membersGetting */ .kj)(stages, 'release'), ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove')];
+	return {
+		...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
+		...(settingsHistories && (0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_17__/* .membersGetting */ .kj)(stages, 'unit').length === 0 && { settingsHistories }),
 	};
 };
 const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }) => {
@@ -13045,11 +13138,11 @@ const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }
 	return { ...listing, found: [...added, ...found.filter((stored) => !isDeleted(stored))] };
 };
 const STARTS = ['join', 'relocate', 'roll'];
-const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
+const servingAfter = ({ stages }) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, ...STARTS, 'readdress', 'certificates', 'late-certificates');
 const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 	const removed = stages.flatMap((stage) => stage.kind === 'take-out' || stage.kind === 'remove' ? stage.items.map(({ id }) => id) : []);
 	const rows = new Map(cluster.members.filter(({ id }) => !removed.includes(id)).map((row) => [row.id, row]));
-	const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
+	const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
 	for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
 		const known = [
 			(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
@@ -13062,8 +13155,8 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 	return [...rows.values()];
 };
 const statusesAfter = (before, hosts, step) => {
-	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
-	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(step.stages, ...STARTS);
+	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, 'take-out', 'remove');
+	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(step.stages, ...STARTS);
 	const serving = servingAfter(step);
 	return hosts.flatMap(({ member, binaries }) => {
 		const own = removed.includes(member) ? undefined : before.find((status) => status.member === member);
@@ -13083,10 +13176,10 @@ const withLivePeers = (hosts, listed, serving) => {
 };
 const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 	const { v2 = [], rows = [] } = facts;
-	const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
-	const rolls = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
+	const replaced = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'take-out', 'remove', 'join');
+	const rolls = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'roll').length > 0;
 	const savesSnapshot = rolls && target.etcd.args.includes(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR);
-	const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'member-rows')];
+	const completed = [...replaced, ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'member-rows')];
 	// A raft snapshot, which the members write on an upgrade path, clears the log but not the store.
 	const lasting = v2.filter((fact) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .hasV2DataInStore */ .zb)(fact) ||
 		!((fact.kind === 'found' ? savesSnapshot : rolls) || replaced.includes(fact.member)));
@@ -13098,7 +13191,7 @@ const upgradeFactsAfter = (facts, cluster, { stages, target }) => {
 	};
 };
 const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) => {
-	const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
+	const isIn = (...kinds) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(work.stages, ...kinds).includes(host.member);
 	const items = work.stages.flatMap((stage) => stage.items.filter(({ member }) => member === host.member));
 	const parts = items.flatMap((item) => ('parts' in item ? item.parts : []));
 	const setup = work.units.find(({ member }) => member === host.member)?.setup;
@@ -13125,7 +13218,7 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
 	return effects.reduce((changed, [applies, effect]) => (applies ? effect(changed, work) : changed), host);
 };
 const withoutEndedTurns = ({ unfinishedTurns = [], ...host }, { stages }) => {
-	const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_17__/* .membersIn */ .Jp)(stages, 'finish-turns', 'take-out', 'remove', ...STARTS);
+	const ended = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'finish-turns', 'take-out', 'remove', ...STARTS);
 	return { ...host, unfinishedTurns: unfinishedTurns.filter(({ member }) => !ended.includes(member)) };
 };
 const withoutNotedDependents = ({ service: { notedDependents, ...service }, ...host }) => ({
@@ -15117,4 +15210,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '58c2bd4d5b2e7c7e4aa3c9790759f339ee58ec6be74f63a3a908b420681af0d4') throw new Error('etcd-deploy was updated during this run; run it again');

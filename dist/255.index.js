@@ -824,16 +824,17 @@ const crashStop = (work, turn) => {
 	const [member] = work.crashWatch.crashed;
 	if (member === undefined || (turn.sick.length > 0 && !work.task.minorUpgrade))
 		return undefined;
-	const { upgradesFrom } = work.task;
+	const { upgradesFrom, stagesSettings } = work.task;
+	const rollBack = upgradesFrom === undefined ? roll_history/* ROLL_BACK_SETTINGS */.i_ : (0,roll_history/* rollBackVersion */.RJ)(upgradesFrom);
 	const change = upgradesFrom === undefined ? wordsForTask(work.task).act : 'upgrade';
 	return {
 		what: `${turn.member} was not touched`,
 		why: `etcd on ${member} has crashed since its ${change}`,
 		blames: member,
 		kinds: ['crashed-since-change'],
-		...(upgradesFrom === undefined
+		...(upgradesFrom === undefined && !stagesSettings
 			? { next: `find the cause in the journal of ${member}, then ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} }
-			: { next: (0,roll_history/* crashAdvice */.M1)(member, upgradesFrom), nextRun: null }),
+			: { next: (0,roll_history/* crashAdvice */.M1)(member, rollBack), nextRun: null }),
 	};
 };
 const requireNoCrash = (work, turn) => {
@@ -2368,6 +2369,8 @@ var plan = __webpack_require__(48720);
 var start_elsewhere = __webpack_require__(84422);
 // EXTERNAL MODULE: ./src/plan/release/crashes.ts
 var crashes = __webpack_require__(63582);
+// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
+var staged_settings = __webpack_require__(21745);
 // EXTERNAL MODULE: ./src/plan/stage.ts
 var stage = __webpack_require__(74445);
 // EXTERNAL MODULE: ./src/plan/state/hosts.ts
@@ -2379,6 +2382,7 @@ var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/plan/warnings/risks.ts
 var risks = __webpack_require__(49689);
 ;// CONCATENATED MODULE: ./src/apply/tasks.ts
+
 
 
 
@@ -2414,6 +2418,10 @@ const rollTask = ({ desired, observed, plan }) => {
 		return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } };
 	};
 	const upgradesFrom = plan.upgrade && (0,crashes/* versionBeforeUpgrade */.S)(plan.upgrade);
+	const changedEarlier = [
+		...(plan.upgrade?.from ?? []).filter(({ version }) => upgradesFrom && version === plan.upgrade?.to),
+		...(0,staged_settings/* membersAhead */.Fs)(observed, (0,staged_settings/* membersGetting */.kj)(plan.stages, 'unit'), plan.rollout?.remaining),
+	].map(({ member }) => member);
 	return {
 		members: desired.members.map((member) => ({
 			...addressChange(member),
@@ -2426,10 +2434,11 @@ const rollTask = ({ desired, observed, plan }) => {
 			unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
 			...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
 			...outdatedListField(observed, member.name),
-			...(upgradesFrom !== undefined &&
-				!rolling.includes(member.name) &&
-				upgradedProcessField(observed, member.name, plan)),
+			...(rolling.includes(member.name)
+				? { changes: (0,staged_settings/* rolledChanges */.cr)(plan, observed, member.name) }
+				: changedEarlier.includes(member.name) && processField(observed, member.name)),
 		})),
+		stagesSettings: (0,staged_settings/* stagesSettings */.rI)(plan, observed),
 		upgradesFrom,
 		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
 		...(plan.rollout && { leftOut: listedOutside(desired.members, observed) }),
@@ -2513,11 +2522,9 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 		minorUpgrade: false,
 	};
 };
-const upgradedProcessField = (observed, name, { upgrade }) => {
+const processField = (observed, name) => {
 	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w)(observed, { name }).service;
-	return upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
-		? { processAtPlan: { pid, restarts } }
-		: {};
+	return { processAtPlan: { pid, restarts } };
 };
 const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
 const isVoter = ({ cluster }, { peerUrl }) => (cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl))?.isLearner !== true;
@@ -4090,7 +4097,8 @@ const gateAndConfirm = async (work, turn, pending, want) => {
 	// A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
 	if (!isLast && !turn.sick.includes(member))
 		await revertIfRegressed(work, pending);
-	const send = () => confirmSwap(work, pending, { done: `${roll_history/* ROLLED_ENTRY */.sh} ${targetVersion(work, member)}`, isSoaked: !isLast });
+	const done = (0,roll_history/* rolledEntry */.b3)(targetVersion(work, member), task.members.find(({ name }) => name === member)?.changes);
+	const send = () => confirmSwap(work, pending, { done, isSoaked: !isLast });
 	await (isLast ? send() : callKeepingCachedView(work, send));
 	if (!isLast)
 		return noteConfirmed(work, member);
@@ -5156,6 +5164,8 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 
 
 
+
+
 const PATH = '/version';
 const newCertificateCheck = (proof) => async (name, { beside, serves }) => {
 	const { sites, pairsOf } = proof;
@@ -5298,6 +5308,8 @@ const rollMembers = async (_, context) => {
 		throw withDowngradeState(error, context);
 	});
 	context.keep.rolled(result);
+	if ((0,staged_settings/* endsStagedSettings */.u0)(context.plan, context.observed))
+		await Promise.all(context.hosts.map((host) => context.audit(host, roll_history/* SETTINGS_ENDED_ENTRY */.kX)));
 	if (result.rolled.length === 0)
 		context.say('no member needed a restart');
 };
@@ -5918,8 +5930,8 @@ const stateFolderCommand = (label, script, args) => ({
 
 // EXTERNAL MODULE: ./src/host/site.ts
 var host_site = __webpack_require__(37451);
-// EXTERNAL MODULE: ./src/host/start-history.ts
-var start_history = __webpack_require__(93419);
+// EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
+var start_history = __webpack_require__(33555);
 ;// CONCATENATED MODULE: ./src/host/sync-database.ts
 
 const syncDatabase = async (session, dataDir) => {
@@ -6326,7 +6338,7 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 			const found = (0,raft_members/* findRaftMismatch */.bb)(name, seen, listed);
 			return found?.works === 'no' ? found.says : undefined;
 		},
-		hasCrashed: async (name, version) => ((await (0,start_history/* readMemberHistory */.D)(siteOf(name), version)).crashes ?? 0) > 0,
+		hasCrashed: async (name, version) => (await (0,start_history/* readMemberHistory */.D3)(siteOf(name), version)).hasCrashedSinceRestart,
 		health: sshHealthHosts(sites, memberOf),
 		lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
 		turns,
@@ -6500,6 +6512,7 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 
 
 
+
 const removeFaultyMembers = async (items, context) => {
 	const staying = membersBeforeJoin(context);
 	const statuses = context.observed.cluster?.statuses ?? [];
@@ -6528,6 +6541,8 @@ const joinMembers = async (items, context) => {
 	const { runEngine } = context;
 	const joining = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	context.keep.joining(items.map(({ member }) => member));
+	if (context.desired.stopAfter !== undefined)
+		await Promise.all(joining.map((host) => context.audit(host, roll_history/* JOINS_ROLLOUT_ENTRY */.BH)));
 	const staying = membersBeforeJoin(context);
 	const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }));
 	const settle = async (name) => {
@@ -13151,4 +13166,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '58c2bd4d5b2e7c7e4aa3c9790759f339ee58ec6be74f63a3a908b420681af0d4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -435,8 +435,10 @@ var cluster_version = __webpack_require__(98898);
 var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/health/finding.ts
 var finding = __webpack_require__(91071);
-// EXTERNAL MODULE: ./src/host/start-history.ts
-var start_history = __webpack_require__(93419);
+// EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
+var start_history = __webpack_require__(33555);
+// EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
+var staged_settings = __webpack_require__(21745);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
 // EXTERNAL MODULE: ./src/report/upgrade-evidence.ts
@@ -457,22 +459,40 @@ var host_collector = __webpack_require__(46902);
 
 
 
-const withHistories = async (observed, sites, done) => {
+
+
+
+const withHistories = async (observed, sites, done, next) => {
 	const members = memberVersions(observed);
-	const upgraded = members.filter(({ version }) => version === done?.upgrade?.to || members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)));
-	const histories = await Promise.all(upgraded.flatMap(({ member, version }) => sites
-		.filter((site) => site.member === member)
-		.map((site) => (0,start_history/* readMemberHistory */.D)(site, version).catch((error) => ({
-		member,
-		version,
-		unread: (0,failure/* errorClause */.Y7)(error),
-	})))));
-	return histories.length === 0 ? observed : { ...observed, histories };
+	const isLater = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version));
+	if (!members.some(({ version }) => isLater(version)) && !dependsOnHistories(next))
+		return observed;
+	const read = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
+	const histories = read
+		.map(({ release }) => release)
+		.filter(({ member, version, crashes = 0 }) => members.some((now) => now.member === member && now.version === version)
+		? isLater(version) || version === done?.upgrade?.to
+		: crashes > 0);
+	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && host.hasMemberData);
+	const settingsHistories = read.map(({ settings }) => settings).filter(hasData);
+	return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories };
 };
+const dependsOnHistories = (plan) => plan.kind === 'ready' &&
+	[
+		...(plan.remaining ?? []),
+		...(0,staged_settings/* membersGetting */.kj)((0,plan_plan/* allStages */.Dk)(plan), 'release'),
+		...(0,staged_settings/* membersGetting */.kj)((0,plan_plan/* allStages */.Dk)(plan), 'unit'),
+		...(0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(plan), 'remove'),
+	].length > 0;
+const readOrExplain = (site, version) => (0,start_history/* readMemberHistory */.D3)(site, version).catch((error) => {
+	const release = { member: site.member, version, unread: (0,failure/* errorClause */.Y7)(error) };
+	return { release, settings: { ...release, state: 'unknown' } };
+});
 const memberVersions = ({ hosts, cluster }) => hosts.map((host) => ({ member: host.member, version: (0,versions/* servedVersion */.aw)(host, cluster) }));
-const showUpgradeEvidence = async (run, sites, observed) => {
-	const { histories } = observed;
-	if (histories === undefined)
+const showUpgradeEvidence = async (run, sites, observed, next) => {
+	const lacking = next.kind === 'ready' ? [...(0,staged_settings/* membersGetting */.kj)((0,plan_plan/* allStages */.Dk)(next), 'unit'), ...(next.remaining ?? [])] : [];
+	const histories = observed.histories ?? (0,staged_settings/* membersAhead */.Fs)(observed, lacking);
+	if (histories.length === 0)
 		return;
 	const { desired } = run.inputs;
 	const members = membersAsTheyAre(desired, observed);
@@ -488,6 +508,7 @@ const showUpgradeEvidence = async (run, sites, observed) => {
 	const evidence = memberVersions(observed).map(({ member, version }) => ({
 		member,
 		version,
+		...(observed.histories === undefined && { ofSettings: true }),
 		history: histories.find((history) => history.member === member),
 		...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
 	}));
@@ -626,10 +647,13 @@ const planStep = async (seen, previous) => {
 	requireCaInputs(run, seen.observed);
 	if (mode === 'do')
 		await seen.readAhead?.start(run, seen.observed);
-	const observed = operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed;
+	const draft = (0,decide/* planFrom */.MI)(run, seen.observed);
+	const observed = operation === 'deploy'
+		? await withHistories(seen.observed, sites, previous?.plan, draft.plan)
+		: seen.observed;
 	if (mode === 'plan')
-		await showUpgradeEvidence(run, sites, observed);
-	const planned = (0,decide/* planFrom */.MI)(run, observed);
+		await showUpgradeEvidence(run, sites, observed, draft.plan);
+	const planned = observed === seen.observed ? draft : (0,decide/* planFrom */.MI)(run, observed);
 	const takesSnapshot = planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(planned.plan), 'snapshot').length > 0;
 	if (!takesSnapshot)
 		return { observed, planned };
@@ -773,4 +797,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '58c2bd4d5b2e7c7e4aa3c9790759f339ee58ec6be74f63a3a908b420681af0d4') throw new Error('etcd-deploy was updated during this run; run it again');

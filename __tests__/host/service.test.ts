@@ -2,7 +2,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { serviceState, writeAuditEntry } from '../../src/host/service.js'
+import { parseAuditLine, serviceState, writeAuditEntry } from '../../src/host/service.js'
+import type { Site } from '../../src/host/site.js'
 import { localSession, SHELLS } from './local-session.js'
 import { siteOf } from './site.js'
 
@@ -13,7 +14,11 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }))
 
 describe.each(SHELLS)('writing an audit entry to the journal under $name', ({ argv }) => {
-  const session = () => localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` })
+  const session = () =>
+    ({
+      ...localSession(argv, { ...process.env, PATH: `${folder}:${process.env['PATH']}` }),
+      layout: { serviceName: 'events' },
+    }) as unknown as Site
   const program = (text: string): void =>
     writeFileSync(join(folder, 'systemd-cat'), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
 
@@ -21,14 +26,18 @@ describe.each(SHELLS)('writing an audit entry to the journal under $name', ({ ar
     [
       'the action, the run and the actor',
       { what: 'restarting', run: 'https://ci/1', actor: 'me' },
-      'etcd-local: restarting run=https://ci/1 actor=me\n',
+      'etcd-local: restarting service=events run=https://ci/1 actor=me\n',
     ],
     [
-      'only the action, with shell characters unchanged',
+      'only the action and the service, with shell characters unchanged',
       { what: '%s $(id) `id` \'"', run: '', actor: '' },
-      'etcd-local: %s $(id) `id` \'"\n',
+      'etcd-local: %s $(id) `id` \'" service=events\n',
     ],
-    ['multi-line text as one line', { what: 'a\nb\tc', run: '', actor: '' }, 'etcd-local: a b c\n'],
+    [
+      'multi-line text as one line',
+      { what: 'a\nb\tc', run: '', actor: '' },
+      'etcd-local: a b c service=events\n',
+    ],
   ])('logs %s', async (_name, entry, line) => {
     program(`echo "$*" >'${folder}/words'; cat >'${folder}/line'`)
     await writeAuditEntry(session(), entry)
@@ -66,4 +75,11 @@ describe.each(SHELLS)('reading the state of the etcd service under $name', ({ ar
 
   it('does not extend the wait if systemd responds slowly', async () =>
     expect(await asked(100, 'running', { awaitsStart: true }, 'sleep 1.1')).toEqual(['start', 1]))
+})
+
+it.each([
+  ['etcd-1: reverted service=events run=https://ci/1 actor=me', 'events'],
+  ['etcd-1: reverted run=https://ci/1 actor=my service=desk', undefined],
+])('parses the audit line "%s"', (line, service) => {
+  expect(parseAuditLine(line)).toEqual({ member: 'etcd-1', what: 'reverted', service })
 })

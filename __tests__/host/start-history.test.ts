@@ -1,38 +1,22 @@
 import { describe, expect, it } from 'vitest'
 import { describeCrashes } from '../../src/cluster/roll/history.js'
 import { parseMemberHistory } from '../../src/host/start-history.js'
+import {
+  audit,
+  crashed,
+  failed,
+  journalOutput,
+  restartScheduled,
+  started,
+  starting,
+  stopping,
+} from './journal.fixture.js'
 
-const SUBJECT = { member: 'etcd-1', version: '3.6.15' }
-const NOW = 1_800_000_000
-
-const systemd = (id: string, invocation: string, more = '') =>
-  `MESSAGE_ID=${id}\nINVOCATION_ID=${invocation}\n${more}`
-const starting = (id: string) => systemd('7d4958e842da4a758f6c1cdc7b36dcc5', id)
-const started = (id: string) => [
-  starting(id),
-  systemd('39f53479d3a045ac8e11786248231fbf', id, 'JOB_RESULT=done\n'),
-]
-const stopping = (id: string) => systemd('de5b426a63be47a7b6ac3eaac82e2f69', id)
-const failed = (id: string, result: string) =>
-  systemd('d9b373ed55a64feb8242e02dbe79a49c', id, `UNIT_RESULT=${result}\n`)
-const restartScheduled = (id: string) => systemd('5eb03494b6584870a536b337290809b3', id)
-const crashed = (id: string, result = 'signal') => [failed(id, result), restartScheduled(id)]
-const audit = (text: string) => `MESSAGE=${text} run=https://example.com/1 actor=octocat\n`
+const SUBJECT = { member: 'etcd-1', version: '3.6.15', service: 'etcd' }
 const UPGRADED = [...started('a'), audit('etcd-1: rolled, serves 3.6.15')]
 
-/** The entries are one hour apart, and the last one is an hour old. */
-const output = (restarts: number | undefined, entries: readonly string[]): string =>
-  [
-    `NOW=${NOW}\n`,
-    restarts === undefined ? '' : `NRestarts=${restarts}\n`,
-    ...entries.map(
-      (entry, index) => `__REALTIME_TIMESTAMP=${NOW - 3600 * (entries.length - index)}000000\n${entry}`,
-    ),
-    'END=\n',
-  ].join('')
-
 const historyOf = (restarts: number | undefined, entries: readonly string[]) =>
-  parseMemberHistory(output(restarts, entries), SUBJECT)!
+  parseMemberHistory(journalOutput(restarts, entries), SUBJECT)!.release
 
 describe('the crash history of an upgraded member', () => {
   it.each([
@@ -97,16 +81,49 @@ describe('the crash history of an upgraded member', () => {
       '1 crash, 3 h ago (signal)',
     ],
     [
+      'a crash before a repair',
+      0,
+      [...UPGRADED, ...crashed('a'), audit('etcd-1: rolled, serves 3.6.15')],
+      '1 crash, 3 h ago (signal)',
+    ],
+    [
+      'a crash before a repair, in a journal without the upgrade',
+      0,
+      [...crashed('a'), audit('etcd-1: rolled, serves 3.6.15 changes=none service=etcd')],
+      '1 crash, 3 h ago (signal)',
+    ],
+    [
+      'a crash before an entry whose service is unknown, once the entries name this one',
+      0,
+      [
+        audit('etcd-1: rolled, serves 3.6.15 changes=version service=etcd'),
+        ...crashed('a'),
+        audit('etcd-1: restarted, and healthy again'),
+      ],
+      '1 crash, 3 h ago (signal)',
+    ],
+    [
+      'a crash in a cluster that was destroyed',
+      0,
+      [
+        ...UPGRADED,
+        ...crashed('a'),
+        audit('etcd-1: started as a member of a new cluster, etcd 3.5.33'),
+        ...UPGRADED,
+      ],
+      'no crash',
+    ],
+    [
       'no crash in a journal without the upgrade',
       0,
       started('b'),
-      'no crash since the service was last started',
+      'crashes unknown, because its journal lacks part of the rollout',
     ],
     [
-      'a crash on an earlier version, before a manual upgrade',
+      'a crash on either side of a manual upgrade',
       0,
       [audit('etcd-1: rolled, serves 3.6.1'), ...crashed('0'), ...started('a')],
-      'no crash since the service was last started',
+      '1 crash, 4 h ago (signal)',
     ],
     [
       'a systemd without a restart counter',
@@ -125,8 +142,18 @@ it("the time of a member's upgrade is its first restart with that version, after
   expect(historyOf(0, entries).upgradedAgoMs).toBe(2 * 3_600_000)
 })
 
+it('a run ignores crashes from before its own restart of the member', () => {
+  const since = (entries: readonly string[]) =>
+    parseMemberHistory(journalOutput(0, entries), SUBJECT)!.hasCrashedSinceRestart
+  const crashedOnce = [...UPGRADED, ...crashed('a')]
+  expect(since(crashedOnce)).toBe(true)
+  expect(since([...crashedOnce, audit('etcd-1: rolled, serves 3.6.15 changes=settings service=etcd')])).toBe(
+    false,
+  )
+})
+
 it("parsing a member's crash history rejects incomplete output", () => {
-  const whole = output(0, UPGRADED)
+  const whole = journalOutput(0, UPGRADED)
   for (const text of ['', whole.replace('END=\n', ''), whole.replace(/^NOW.*\n/, '')])
     expect(parseMemberHistory(text, SUBJECT)).toBeUndefined()
 })

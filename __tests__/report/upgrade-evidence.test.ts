@@ -28,6 +28,22 @@ it('the upgrade evidence in the log has a line for each member, and marks what i
   `)
 })
 
+it('the evidence names staged settings, and the version that a replaced member crashed on', () => {
+  const crashed = upgraded('etcd-1', { upgradedAgoMs: 60_000, crashes: 1 })
+  expect([
+    ...evidenceLines([crashed, EVIDENCE[2]!].map((one) => ({ ...one, ofSettings: true }))),
+    ...evidenceLines([{ ...crashed, version: '3.5.33' }]),
+  ]).toMatchInlineSnapshot(`
+    [
+      "The rollout so far:",
+      "  etcd-1: 3.6.15, reconfigured 1 min ago, 1 crash; read latency 0.4 ms; no findings",
+      "  etcd-3: 3.5.33, not reconfigured; read latency 0.4 ms; no findings",
+      "The upgrade so far:",
+      "  etcd-1: 3.5.33, upgraded to 3.6.15 1 min ago and replaced since, 1 crash; read latency 0.4 ms; no findings",
+    ]
+  `)
+})
+
 it('the upgrade evidence in the summary is a table, with text from hosts escaped', () => {
   expect(layOut(evidenceSection({ upgradeEvidence: EVIDENCE }), 10_000)).toMatchInlineSnapshot(`
     "### The upgrade so far

@@ -331,7 +331,8 @@ export const sshDriver = ({
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
     },
-    hasCrashed: async (name, version) => ((await readMemberHistory(siteOf(name), version)).crashes ?? 0) > 0,
+    hasCrashed: async (name, version) =>
+      (await readMemberHistory(siteOf(name), version)).hasCrashedSinceRestart,
     health: sshHealthHosts(sites, memberOf),
     lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
     turns,

@@ -9,6 +9,12 @@ import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-elsewhere.js'
 import { versionBeforeUpgrade } from '../plan/release/crashes.js'
+import {
+  membersAhead,
+  membersGetting,
+  rolledChanges,
+  stagesSettings,
+} from '../plan/release/staged-settings.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf } from '../plan/state/hosts.js'
 import { listedAt } from '../plan/state/member-list.js'
@@ -53,6 +59,10 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
     return { moves: { id: move.row.id, from: move.row.peerUrls.join() || to, to } }
   }
   const upgradesFrom = plan.upgrade && versionBeforeUpgrade(plan.upgrade)
+  const changedEarlier = [
+    ...(plan.upgrade?.from ?? []).filter(({ version }) => upgradesFrom && version === plan.upgrade?.to),
+    ...membersAhead(observed, membersGetting(plan.stages, 'unit'), plan.rollout?.remaining),
+  ].map(({ member }) => member)
   return {
     members: desired.members.map((member) => ({
       ...addressChange(member),
@@ -65,10 +75,11 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       unconfirmed: hasUnconfirmedChangeOn(observed, member.name),
       ...(hasUnconfirmedPeerTls(observed, member.name) && { gotPeerTls: true }),
       ...outdatedListField(observed, member.name),
-      ...(upgradesFrom !== undefined &&
-        !rolling.includes(member.name) &&
-        upgradedProcessField(observed, member.name, plan)),
+      ...(rolling.includes(member.name)
+        ? { changes: rolledChanges(plan, observed, member.name) }
+        : changedEarlier.includes(member.name) && processField(observed, member.name)),
     })),
+    stagesSettings: stagesSettings(plan, observed),
     upgradesFrom,
     // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
     ...(plan.rollout && { leftOut: listedOutside(desired.members, observed) }),
@@ -189,16 +200,13 @@ export const memberTask = (
   }
 }
 
-/** The plan has judged the restarts of an upgraded member up to now, and the engine watches for more. */
-const upgradedProcessField = (
+/** The plan has judged the restarts of a changed member up to now, and the engine watches for more. */
+const processField = (
   observed: Observed,
   name: string,
-  { upgrade }: TaskInput['plan'],
 ): Pick<RollTask['members'][number], 'processAtPlan'> => {
   const { mainPid: pid, restarts } = hostOf(observed, { name }).service
-  return upgrade?.from.some(({ member, version }) => member === name && version === upgrade.to)
-    ? { processAtPlan: { pid, restarts } }
-    : {}
+  return { processAtPlan: { pid, restarts } }
 }
 
 /** A member whose raft uses an outdated member list must not lead. */

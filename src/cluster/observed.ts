@@ -4,7 +4,7 @@ import type { OldDataListing } from './data/old-data.js'
 import type { SnapshotListing, SourceCompared } from './data/snapshots.js'
 import type { V2Keys } from './keys/v2-keys.js'
 import type { DataIdentity, HostObserved } from './observed-host.js'
-import type { MemberHistory } from './roll/history.js'
+import type { MemberHistory, SettingsHistory } from './roll/history.js'
 import type { BootFacts } from './roll/restarts.js'
 import type { MemberListed } from './status/answers.js'
 import type { DataCompared, Divergence } from './status/divergence.js'
@@ -169,6 +169,8 @@ export interface Observed {
   readonly snapshots?: SnapshotListing
   /** The upgraded members; read only while an upgrade is unfinished. */
   readonly histories?: readonly MemberHistory[]
+  /** The members that have data; read only if a deploy changes or removes members, or their versions differ. */
+  readonly settingsHistories?: readonly SettingsHistory[]
   /** One for each host; read only for `restart` and `reboot`. */
   readonly boots?: readonly BootFacts[]
   /** The data that was set aside; read only for `remove-old-data`. */

@@ -1,7 +1,7 @@
 // The gate that stops a run if a member has restarted by itself after its turn. The other gates see only the
 // present, in which systemd has long since started such a member again.
 
-import { crashAdvice } from '../cluster/roll/history.js'
+import { crashAdvice, ROLL_BACK_SETTINGS, rollBackVersion } from '../cluster/roll/history.js'
 import { RUN_AGAIN } from '../failure.js'
 import { rollFailure, type Stop, wordsForTask } from './stop.js'
 import { restartsMembers } from './view.js'
@@ -27,16 +27,17 @@ export const crashStop = (
 ): (Pick<Stop, 'what' | 'blames' | 'kinds' | 'next' | 'nextRun'> & { readonly why: string }) | undefined => {
   const [member] = work.crashWatch.crashed
   if (member === undefined || (turn.sick.length > 0 && !work.task.minorUpgrade)) return undefined
-  const { upgradesFrom } = work.task
+  const { upgradesFrom, stagesSettings } = work.task
+  const rollBack = upgradesFrom === undefined ? ROLL_BACK_SETTINGS : rollBackVersion(upgradesFrom)
   const change = upgradesFrom === undefined ? wordsForTask(work.task).act : 'upgrade'
   return {
     what: `${turn.member} was not touched`,
     why: `etcd on ${member} has crashed since its ${change}`,
     blames: member,
     kinds: ['crashed-since-change'],
-    ...(upgradesFrom === undefined
+    ...(upgradesFrom === undefined && !stagesSettings
       ? { next: `find the cause in the journal of ${member}, then ${RUN_AGAIN}`, nextRun: {} }
-      : { next: crashAdvice(member, upgradesFrom), nextRun: null }),
+      : { next: crashAdvice(member, rollBack), nextRun: null }),
   }
 }
 

@@ -5,6 +5,7 @@
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 
+import type { RolledChange } from '../cluster/roll/history.js'
 import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { TurnAct, UnfinishedTurn } from '../cluster/roll/turn.js'
@@ -206,7 +207,7 @@ export interface ClusterDriver {
    * those that stay down. Absent if no host has such units.
    */
   dependentsLeftDown?(member: string): Promise<(NextStep & { readonly why: string }) | undefined>
-  /** Checks in the host's journal whether the member has crashed since its restart with `version`. */
+  /** Checks in the host's journal whether the member has crashed since a run last restarted it. */
   hasCrashed?(member: string, version: string): Promise<boolean>
   /** If absent, health is not compared before and after a restart. */
   readonly health?: HealthHosts
@@ -267,7 +268,9 @@ export interface RollTask {
      * the roll begins, and the host then undoes what this task relies on.
      */
     readonly unconfirmed?: boolean
-    /** Set if an earlier run has upgraded it. The plan has judged its crashes up to this process. */
+    /** What its restart changes, for the journal. */
+    readonly changes?: readonly RolledChange[]
+    /** Set if an earlier run has changed it. The plan has judged its crashes up to this process. */
     readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
     /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
     readonly cutOff?: boolean
@@ -298,6 +301,8 @@ export interface RollTask {
   readonly full?: readonly string[]
   /** The version that a rollback of the whole upgrade returns to; absent unless the roll is an upgrade. */
   readonly upgradesFrom?: string | undefined
+  /** True if the roll belongs to staged settings, so that the next plan also refuses after a crash. */
+  readonly stagesSettings?: boolean
   /** True if the roll changes the minor version. The last member is then the point of no return. */
   readonly minorUpgrade: boolean
 }

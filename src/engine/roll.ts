@@ -1,5 +1,5 @@
 import { isPlainUrl } from '../cluster/member.js'
-import { ROLLED_ENTRY } from '../cluster/roll/history.js'
+import { rolledEntry } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
@@ -208,8 +208,11 @@ const gateAndConfirm = async (
   // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
   if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
 
-  const send = () =>
-    confirmSwap(work, pending, { done: `${ROLLED_ENTRY} ${targetVersion(work, member)}`, isSoaked: !isLast })
+  const done = rolledEntry(
+    targetVersion(work, member),
+    task.members.find(({ name }) => name === member)?.changes,
+  )
+  const send = () => confirmSwap(work, pending, { done, isSoaked: !isLast })
   await (isLast ? send() : callKeepingCachedView(work, send))
   if (!isLast) return noteConfirmed(work, member)
   const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs }

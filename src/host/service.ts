@@ -141,24 +141,37 @@ export interface AuditEntry {
 }
 
 export const auditLine = (
-  { member }: Pick<HostSession, 'member'>,
+  { member, layout }: Pick<Site, 'member' | 'layout'>,
   { what, run, actor }: AuditEntry,
 ): string => {
-  const words = [`${member}: ${what}`, run === '' ? '' : `run=${run}`, actor === '' ? '' : `actor=${actor}`]
+  const words = [
+    `${member}: ${what} service=${layout.serviceName}`,
+    run === '' ? '' : `run=${run}`,
+    actor === '' ? '' : `actor=${actor}`,
+  ]
   return words
     .filter((word) => word !== '')
     .join(' ')
     .replace(/\p{Cc}+/gu, ' ')
 }
 
+/** Reads a line of `auditLine`. Releases before 1.3.0 wrote no service. */
+export const parseAuditLine = (
+  line: string,
+): { readonly member: string; readonly what: string; readonly service: string | undefined } | undefined => {
+  const [, member, rest = ''] = /^(\S+): (.*)/.exec(line) ?? []
+  const [what = '', service] = rest.split(/ (?:run|actor)=/)[0]!.split(' service=')
+  return member === undefined ? undefined : { member, what, service }
+}
+
 /**
  * Writes an entry to the host's journal (`journalctl -t etcd-deploy`), for later debugging. Throws Failure.
  */
-export const writeAuditEntry = async (session: HostSession, entry: AuditEntry): Promise<void> => {
-  await runScript(session, {
+export const writeAuditEntry = async (site: Site, entry: AuditEntry): Promise<void> => {
+  await runScript(site, {
     label: 'write a line into the journal',
     script: sh.audit,
-    args: [auditLine(session, entry)],
+    args: [auditLine(site, entry)],
     timeoutMs: 15_000,
     what: 'cannot write into the journal',
   })

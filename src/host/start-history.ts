@@ -1,31 +1,47 @@
-/** Reads from a host's journal whether its member has crashed since etcd-deploy last restarted it. */
-import { type MemberHistory, RESTARTED_ENTRY, ROLLED_ENTRY } from '../cluster/roll/history.js'
+/** Reads from a host's journal whether its member has crashed since it got its version and its settings. */
+import {
+  type CrashWindow,
+  lastRestart,
+  type OwnEntry,
+  releaseWindow,
+  settingsWindow,
+} from '../cluster/roll/crash-window.js'
+import type { MemberHistory, SettingsHistory } from '../cluster/roll/history.js'
 import { Failure, RETRY } from '../failure.js'
 import { runScript } from './refusal.js'
 import { sh } from './scripts.js'
+import { parseAuditLine } from './service.js'
 import type { Site } from './site.js'
 
 /** systemd's message IDs (src/systemd/sd-messages.h). */
-const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5'
-const STARTED = '39f53479d3a045ac8e11786248231fbf'
-const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69'
-const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c'
-const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3'
+export const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5'
+export const STARTED = '39f53479d3a045ac8e11786248231fbf'
+export const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f6f'
+export const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c'
+export const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3'
 
 type Fields = ReadonlyMap<string, string>
 
+export interface MemberHistories {
+  readonly release: MemberHistory
+  readonly settings: SettingsHistory
+  /** True if the member has crashed since etcd-deploy last restarted it, for whatever reason. */
+  readonly hasCrashedSinceRestart: boolean
+}
+
 /** Throws Failure. */
-export const readMemberHistory = async (site: Site, version: string): Promise<MemberHistory> => {
-  const what = 'cannot check whether etcd has crashed since its upgrade'
+export const readMemberHistory = async (site: Site, version: string): Promise<MemberHistories> => {
+  const what = 'cannot check whether etcd has crashed since its last change'
+  const service = site.layout.serviceName
   const { stdout } = await runScript(site, {
     label: 'read the history of the service',
     script: sh['start-history'],
-    args: [site.layout.serviceName],
+    args: [service],
     timeoutMs: 40_000,
     what,
   })
-  const history = parseMemberHistory(stdout, { member: site.member, version })
-  if (history) return history
+  const histories = parseMemberHistory(stdout, { member: site.member, version, service })
+  if (histories) return histories
   throw new Failure({ what, where: site.member, why: 'the output of its host is incomplete', ...RETRY })
 }
 
@@ -35,30 +51,40 @@ export const readMemberHistory = async (site: Site, version: string): Promise<Me
  */
 export const parseMemberHistory = (
   output: string,
-  subject: Pick<MemberHistory, 'member' | 'version'>,
-): MemberHistory | undefined => {
+  { member, version, service }: Pick<MemberHistory, 'member' | 'version'> & { readonly service: string },
+): MemberHistories | undefined => {
   const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields)
   const nowMs = Number(header?.get('NOW')) * 1000
   if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END')) return undefined
   const agoMs = (index: number): number =>
     Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0
-  const { upgradedAt, restartedAt } = findOwnEntries(entries, subject)
   const exits = unexpectedExits(entries)
   const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined
   const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : []
-  const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt)
   const isCrash = ({ isFailedStart }: Exit): boolean => !isFailedStart
-  const crashes = Math.max(
-    (counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length,
-    sinceRestart.filter(isCrash).length,
-  )
-  const last = crashes > 0 ? exits.findLast(isCrash) : undefined
+  const crashesAfter = (start: number): number =>
+    Math.max(
+      (counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length,
+      exits.filter((exit) => exit.index > start && isCrash(exit)).length,
+    )
+  const historyOf = ({ changedAt, start, isPartial }: CrashWindow): MemberHistory => {
+    const crashes = crashesAfter(start)
+    const last = exits.findLast((exit) => exit.index > start && isCrash(exit))
+    return {
+      member,
+      version,
+      ...(changedAt !== undefined && { upgradedAgoMs: agoMs(changedAt) }),
+      ...((counter !== undefined || crashes > 0) && { crashes }),
+      ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+      ...(isPartial && { isPartial }),
+    }
+  }
+  const own = ownEntries(entries, member, service)
+  const [release, settings] = [releaseWindow(own, version), settingsWindow(own)]
   return {
-    ...subject,
-    ...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
-    ...((counter !== undefined || crashes > 0) && { crashes }),
-    ...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
-    ...(restartedAt === undefined && { isPartial: true }),
+    release: { ...historyOf(release), version: release.version },
+    settings: { ...historyOf(settings), state: settings.state },
+    hasCrashedSinceRestart: crashesAfter(lastRestart(own)) > 0,
   }
 }
 
@@ -70,20 +96,19 @@ const parseFields = (text: string): Fields =>
     }),
   )
 
-/** Finds the audit entries of the member's upgrade to its version, and of its latest restart since then. */
-const findOwnEntries = (
-  entries: readonly Fields[],
-  { member, version }: Pick<MemberHistory, 'member' | 'version'>,
-): { readonly upgradedAt?: number | undefined; readonly restartedAt?: number } => {
-  let found: ReturnType<typeof findOwnEntries> = {}
-  entries.forEach((fields, index) => {
-    const says = (what: string): boolean => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `)
-    if (says(`${ROLLED_ENTRY} ${version}`))
-      found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index }
-    else if (says(ROLLED_ENTRY)) found = {}
-    else if (says(RESTARTED_ENTRY)) found = { ...found, restartedAt: index }
+/**
+ * Members of two clusters on one host can have the same name. An entry from before 1.3.0 names no service, so
+ * it counts only until the first entry that names this one.
+ */
+const ownEntries = (entries: readonly Fields[], member: string, service: string): readonly OwnEntry[] => {
+  const named = entries.flatMap((fields, index) => {
+    const line = parseAuditLine(fields.get('MESSAGE') ?? '')
+    return line?.member === member ? { ...line, index } : []
   })
-  return found
+  const first = named.find((entry) => entry.service === service)?.index ?? Infinity
+  return named.filter((entry) =>
+    entry.service === undefined ? entry.index < first : entry.service === service,
+  )
 }
 
 /** The end of a process that nobody had asked to stop. */

@@ -1,48 +1,56 @@
-/** Shows a reviewer how the upgraded members have fared, beside those that are still to be upgraded. */
+/** Shows a reviewer how the changed members have fared, beside those that a rollout has yet to reach. */
 import { describeCrashes, type MemberEvidence } from '../cluster/roll/history.js'
 import { formatAge } from '../time/format.js'
 import { block, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 
-const TITLE = 'The upgrade so far'
+const wordsFor = (evidence: readonly MemberEvidence[]) =>
+  evidence.some(({ ofSettings }) => ofSettings)
+    ? { title: 'The rollout so far', done: 'reconfigured', column: 'Reconfigured' }
+    : { title: 'The upgrade so far', done: 'upgraded', column: 'Upgraded' }
 
-const describeMember = ({ member, version, history, findings, latencyMs }: MemberEvidence) => ({
-  member,
-  version: version || 'unknown',
-  upgraded:
-    history === undefined
-      ? 'not yet'
-      : history.upgradedAgoMs === undefined
-        ? 'at an unknown time'
-        : `${formatAge(history.upgradedAgoMs)} ago`,
-  crashes: history && describeCrashes(history),
-  health: findings.join('; ') || 'no findings',
-  latency: latencyMs === undefined ? 'not measured' : `${latencyMs.toFixed(1)} ms`,
+const describeTime = ({ version, history }: MemberEvidence): string => {
+  if (history === undefined) return 'not yet'
+  const { upgradedAgoMs } = history
+  const time = upgradedAgoMs === undefined ? 'at an unknown time' : `${formatAge(upgradedAgoMs)} ago`
+  return history.version === version ? time : `to ${history.version} ${time} and replaced since`
+}
+
+const describeMember = (evidence: MemberEvidence) => ({
+  member: evidence.member,
+  version: evidence.version || 'unknown',
+  time: describeTime(evidence),
+  crashes: evidence.history && describeCrashes(evidence.history),
+  health: evidence.findings.join('; ') || 'no findings',
+  latency: evidence.latencyMs === undefined ? 'not measured' : `${evidence.latencyMs.toFixed(1)} ms`,
 })
 
-export const evidenceLines = (evidence: readonly MemberEvidence[]): readonly string[] => [
-  `${TITLE}:`,
-  ...evidence
-    .map(describeMember)
-    .map(
-      ({ member, version, upgraded, crashes, health, latency }) =>
-        `  ${member}: ${version}, ${crashes === undefined ? 'not upgraded' : `upgraded ${upgraded}, ${crashes}`}; read latency ${latency}; ${health}`,
-    ),
-]
+export const evidenceLines = (evidence: readonly MemberEvidence[]): readonly string[] => {
+  const { title, done } = wordsFor(evidence)
+  return [
+    `${title}:`,
+    ...evidence
+      .map(describeMember)
+      .map(
+        ({ member, version, time, crashes, health, latency }) =>
+          `  ${member}: ${version}, ${crashes === undefined ? `not ${done}` : `${done} ${time}, ${crashes}`}; read latency ${latency}; ${health}`,
+      ),
+  ]
+}
 
 export const evidenceSection = ({ upgradeEvidence }: Pick<Outcome, 'upgradeEvidence'>): readonly Piece[] =>
   upgradeEvidence === undefined
     ? []
     : [
-        block(`### ${TITLE}`),
+        block(`### ${wordsFor(upgradeEvidence).title}`),
         table(
-          ['Member', 'Version', 'Upgraded', 'Since then', 'Health', 'Read latency'],
+          ['Member', 'Version', wordsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'],
           upgradeEvidence
             .map(describeMember)
-            .map(({ member, version, upgraded, crashes = '', health, latency }) => [
+            .map(({ member, version, time, crashes = '', health, latency }) => [
               member,
               version,
-              upgraded,
+              time,
               crashes,
               health,
               latency,

@@ -73,10 +73,10 @@ describe('a rolling change of three members under writes', () => {
     )
     const journals = await cluster.onAll('journalctl -q -t etcd-deploy -o cat')
     journals.forEach((journal, index) => {
-      const told = [`new cluster, etcd ${OLD}`, `rolled, serves ${MIDDLE}`]
+      const told = [`new cluster, etcd ${OLD}`, `rolled, serves ${MIDDLE} changes=version`]
       for (const what of told)
         expect(journal).toMatch(
-          new RegExp(`${cluster.name(index + 1)}: .*${what} run=${RUN_URL} actor=octocat`),
+          new RegExp(`${cluster.name(index + 1)}: .*${what} service=etcd run=${RUN_URL} actor=octocat`),
         )
     })
     const followers = order.slice(0, -1)

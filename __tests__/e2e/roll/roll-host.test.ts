@@ -150,7 +150,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     await expect(world.revert(name(1))).rejects.toThrow(/it was already confirmed/)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain(
-      `${name(1)}: ${OLD} -> ${VERSION}: restarting run=https://ci.test/run/7 actor=octocat`,
+      `${name(1)}: ${OLD} -> ${VERSION}: restarting service=etcd run=https://ci.test/run/7 actor=octocat`,
     )
   })
 

@@ -48,13 +48,15 @@ export const outsideClient = async (lab: Lab): Promise<ClientTls> => {
 
 /**
  * Resets the lab and deploys `version` to its first `size` hosts. All runs get the inputs in `always`. The
- * first `founders` hosts bootstrap the cluster, and the others join in a second run.
+ * first `founders` hosts bootstrap the cluster, and the others join in a second run. `action`
+ * selects another release for those runs.
  */
 export const clusterAtWork = async (
   size: number,
   version: string,
   always: Readonly<Record<string, string>> = {},
   founders = size,
+  action: StartOptions = {},
 ): Promise<AtWork> => {
   const lab = await e2eLab()
   await resetHosts(lab)
@@ -89,8 +91,10 @@ export const clusterAtWork = async (
     close()
     return [keys['count'], leases['leases']]
   }
-  if (founders < size) passed(await go(version, { hosts: addresses.slice(0, founders).join('\n') }))
-  passed(await go(version))
+  const deploy = async (more = {}) =>
+    passed(await run(await inputs(version, more), { ...cache.options, ...action }))
+  if (founders < size) await deploy({ hosts: addresses.slice(0, founders).join('\n') })
+  await deploy()
   return {
     lab,
     hosts,

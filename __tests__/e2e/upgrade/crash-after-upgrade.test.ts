@@ -67,3 +67,31 @@ test("a member's crash during a minor upgrade blocks the rest until the restart 
   expect(await oldMembers()).toBe(0)
   await cluster.expectClean()
 })
+
+test('a crash with staged settings blocks further members, but not their rollback or later settings', async () => {
+  const setting = (value: number) => ({ 'etcd-args': `--max-txn-ops=${value}` })
+  const cluster = await clusterAtWork(3, NEW, setting(128))
+  onTestFinished(cluster.leave)
+  const crash = () => cluster.lab.on(1, 'systemctl kill -s KILL etcd; sleep 1; systemctl restart etcd')
+
+  passed(await cluster.go(NEW, { ...setting(200), 'stop-after': '1' }))
+  await crash()
+  passed(await cluster.go(NEW, { ...setting(201), 'stop-after': '1' }))
+  const refused = await cluster.go(NEW, { ...setting(201), operation: 'plan' })
+  expect(kindsOf(refused)).toEqual([CRASHED])
+  expect(refused.summary).toContain('The rollout so far')
+  expect(refused.summary).toMatch(new RegExp(`${cluster.name(1)} \\| ${NEW} \\| .* ago \\| 1 crash`))
+  passed(await cluster.go(NEW))
+
+  passed(await cluster.go(NEW, { ...setting(202), 'stop-after': '1' }))
+  // A process that is killed while systemd stops it has not crashed.
+  await cluster.lab.on(
+    1,
+    `mkdir -p /run/systemd/system/etcd.service.d && cd /run/systemd/system/etcd.service.d && printf '[Service]\\nKillSignal=SIGCONT\\nTimeoutStopSec=1\\n' >stop.conf && systemctl daemon-reload && systemctl stop etcd; systemctl is-failed etcd && rm -r "$PWD" && systemctl daemon-reload && systemctl start etcd`,
+  )
+  // The last stage does not restart the first member, but ends the rollout there too.
+  passed(await cluster.go(NEW, setting(202)))
+  await crash()
+  const later = await cluster.go(NEW, { ...setting(203), operation: 'plan' })
+  expect(later.exitCode, shownLog(later)).toBe(0)
+})

@@ -15,7 +15,7 @@ import { parseEnvironment } from '../../../src/host/parse-facts.js'
 import { parseStorage } from '../../../src/host/parse-storage.js'
 import { commandFailure } from '../../../src/host/refusal.js'
 import { parseRestoreTraces } from '../../../src/host/restore.js'
-import { parseServiceState } from '../../../src/host/service.js'
+import { parseAuditLine, parseServiceState } from '../../../src/host/service.js'
 import { parseMemberHistory } from '../../../src/host/start-history.js'
 import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
@@ -78,11 +78,14 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'parseMemberHistory',
-    read: (text) => parseMemberHistory(`NOW=1\n${text}\nEND=\n`, { member: 'etcd-1', version: '3.6.15' }),
+    read: (text) =>
+      parseMemberHistory(`NOW=1\n${text}\nEND=\n`, { member: 'etcd-1', version: '3.6.15', service: 'etcd' }),
     samples: [
       'NRestarts=1\n__REALTIME_TIMESTAMP=1\nMESSAGE=etcd-1: rolled, serves 3.6.15\n__REALTIME_TIMESTAMP=2\nMESSAGE_ID=5eb03494b6584870a536b337290809b3\nINVOCATION_ID=a',
+      '__REALTIME_TIMESTAMP=1\nMESSAGE=etcd-1: rolled, serves 3.6.15 changes=version,staged-settings service=etcd run=x',
     ],
   },
+  { name: 'parseAuditLine', read: parseAuditLine, samples: ['etcd-1: reverted service=etcd run=x actor=me'] },
   {
     name: 'parseServiceState, storageOf',
     read: (text) => [

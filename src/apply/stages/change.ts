@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto'
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
+import { SETTINGS_ENDED_ENTRY } from '../../cluster/roll/history.js'
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
 import { finishEarlier, rollEngine } from '../../engine/roll.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
@@ -10,6 +11,7 @@ import { correctKeyAndEnableService, ensureDirectories, putUnit } from '../../ho
 import { pruneReleases, tryFlags } from '../../host/release.js'
 import { stageNext, type NextFiles } from '../../host/roll.js'
 import type { Site } from '../../host/site.js'
+import { endsStagedSettings } from '../../plan/release/staged-settings.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
 import { OpenFailure } from '../../ssh/port.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
@@ -255,6 +257,8 @@ export const rollMembers = async (_: unknown, context: ApplyContext): Promise<vo
       throw withDowngradeState(error, context)
     })
   context.keep.rolled(result)
+  if (endsStagedSettings(context.plan, context.observed))
+    await Promise.all(context.hosts.map((host) => context.audit(host, SETTINGS_ENDED_ENTRY)))
   if (result.rolled.length === 0) context.say('no member needed a restart')
 }
 

@@ -1,6 +1,7 @@
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
+import { JOINS_ROLLOUT_ENTRY } from '../../cluster/roll/history.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/status/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
@@ -99,6 +100,8 @@ export const joinMembers = async (
   const { runEngine } = context
   const joining = hostsOfItems(context, items)
   context.keep.joining(items.map(({ member }) => member))
+  if (context.desired.stopAfter !== undefined)
+    await Promise.all(joining.map((host) => context.audit(host, JOINS_ROLLOUT_ENTRY)))
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
   const settle = async (name: string): Promise<void> => {

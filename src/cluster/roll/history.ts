@@ -2,50 +2,78 @@ import { type AdvisedRun, runOf } from '../../failure.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 
-/** What has happened to a member since its upgrade, according to systemd on its host. */
+/** What has happened to a member since it got a new version or new settings, according to its host. */
 export interface MemberHistory {
   readonly member: string
-  /** The version that the member runs, X.Y.Z. */
+  /** The version that the member runs, X.Y.Z, or that it had before it was replaced with an older one. */
   readonly version: string
-  /** The time since etcd-deploy confirmed that version; absent if the journal does not have that entry. */
+  /** The time since etcd-deploy confirmed the change; absent if the journal does not have that entry. */
   readonly upgradedAgoMs?: number
   /**
-   * How often etcd has ended unexpectedly since etcd-deploy last restarted it. Absent if systemd is too
-   * old to record that.
+   * How often etcd has ended unexpectedly since the change, or since the restart operation accepted its
+   * crashes. Absent if systemd is too old to record that.
    */
   readonly crashes?: number
   /** Absent if the journal has no crash. `result` is systemd's, such as `oom-kill`, or empty. */
   readonly lastCrash?: { readonly agoMs: number; readonly result: string }
-  /** Set if the journal does not reach back to that restart. A crash before a reboot is then not counted. */
+  /** Set if the journal does not reach back that far, so that there may have been more crashes. */
   readonly isPartial?: true
   /** Why the history could not be read, as one clause. */
   readonly unread?: string
 }
 
-/** What a plan shows about one member while an upgrade is unfinished. */
+export interface SettingsHistory extends MemberHistory {
+  /**
+   * `staged`: a rollout that has not ended gave the member its settings. `unknown`: the journal is incomplete,
+   * the member has joined since, or a release before 1.3.0 wrote the entry.
+   */
+  readonly state: 'staged' | 'settled' | 'unknown'
+}
+
+/** What a plan shows about one member while a rollout is unfinished. */
 export interface MemberEvidence extends Pick<MemberHistory, 'member' | 'version'> {
-  /** Undefined if the member is not upgraded yet. */
+  /** Set if the rollout changes only settings. */
+  readonly ofSettings?: true
+  /** Undefined if the member does not have the change yet. */
   readonly history: MemberHistory | undefined
   readonly findings: readonly string[]
   readonly latencyMs?: number | undefined
 }
 
-/** The audit entries that begin a history. Hosts have stored these texts, so they must not change. */
+/** The beginnings of the audit entries that a history is made of. Hosts store them, so they must not change. */
 export const ROLLED_ENTRY = 'rolled, serves'
 export const RESTARTED_ENTRY = 'restarted, and healthy again'
+export const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,'
+export const JOINED_ENTRY = 'joined the cluster'
+export const RESTORED_ENTRY = 'restored'
+export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'
+export const SETTINGS_ENDED_ENTRY = 'staged settings ended'
 
-/** A restart begins a new history, so it is how a user accepts a crash without logging in to the host. */
+/** What a restart by a deploy changes. A repair changes none of these. */
+export type RolledChange = 'version' | 'settings' | 'staged-settings'
+
+export const rolledEntry = (version: string, changes: readonly RolledChange[] | undefined): string =>
+  `${ROLLED_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`
+
+/** The restart operation is the only way to accept a crash, and needs no login to the host. */
 export const ACCEPT_CRASH: AdvisedRun = { ...runOf('restart'), isFirst: true }
 
-export const crashAdvice = (member: string, previousVersion: string | undefined): string =>
-  `find the cause in the journal of ${member}; then either roll back by setting version to ${previousVersion ?? 'the previous release'}, ` +
+export const ROLL_BACK_SETTINGS = 'restoring the previous settings'
+
+export const rollBackVersion = (previous: string | undefined): string =>
+  `setting version to ${previous ?? 'the previous release'}`
+
+/** With `stop-after`, a rollback would stop at once, because enough members are in the previous state. */
+export const crashAdvice = (member: string, rollBack: string): string =>
+  `find the cause in the journal of ${member}; then either roll back by ${rollBack} and removing stop-after, ` +
   'or accept the crash with the restart operation, which restarts every member, and deploy again'
 
 /** Returns, for example, "2 crashes, the last one 3 h ago (oom-kill)". */
 export const describeCrashes = ({ crashes, lastCrash, isPartial, unread }: MemberHistory): string => {
   if (unread !== undefined) return `crashes not checked: ${unread}`
   if (crashes === undefined) return 'crashes not checked, because systemd before 235 does not record them'
-  if (crashes === 0) return isPartial ? 'no crash since the service was last started' : 'no crash'
+  if (crashes === 0)
+    return isPartial ? 'crashes unknown, because its journal lacks part of the rollout' : 'no crash'
   const times = count(crashes, 'crash', 'crashes')
   if (lastCrash === undefined) return times
   const result = lastCrash.result === '' ? '' : ` (${lastCrash.result})`

@@ -27,6 +27,7 @@ import { withRenewedInPlace } from '../adopted/certificates.js'
 import { foreseenCertificate } from '../certificates/foreseen-certificate.js'
 import { joinUnits } from '../locate/adopted-layout.js'
 import type { ReadyPlan, PlannedUnit } from '../plan.js'
+import { membersGetting } from '../release/staged-settings.js'
 import { membersIn, type StageKind } from '../stage.js'
 import { certifiedIn } from '../stages/planners.js'
 import { withAddedTlsFiles } from '../state/added-tls.js'
@@ -87,9 +88,22 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
     ...(observed.snapshots && { snapshots: snapshotsAfter(observed.snapshots, cluster, step) }),
     ...(observed.clusterVersion && { clusterVersion: observed.clusterVersion }),
     ...(observed.networks && { networks: observed.networks }),
+    ...historiesAfter(observed, step),
     ...(observed.v2Keys && { v2Keys: observed.v2Keys }),
     ...(users && { users: { ...users, isOn: users.isOn && !switchesOff } }),
     ...(usersUnread !== undefined && { usersUnread }),
+  }
+}
+
+/** A repair clears no crash. The history of a member that gets a release or settings is not known yet. */
+const historiesAfter = (
+  { histories, settingsHistories }: Observed,
+  { stages }: StepWork,
+): Pick<Observed, 'histories' | 'settingsHistories'> => {
+  const gone = [...membersGetting(stages, 'release'), ...membersIn(stages, 'remove')]
+  return {
+    ...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
+    ...(settingsHistories && membersGetting(stages, 'unit').length === 0 && { settingsHistories }),
   }
 }
 

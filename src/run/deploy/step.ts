@@ -30,10 +30,13 @@ export const planStep = async (seen: Observation, previous?: Decision): Promise<
   const { operation, mode } = run.inputs.desired
   requireCaInputs(run, seen.observed)
   if (mode === 'do') await seen.readAhead?.start(run, seen.observed)
+  const draft = planFrom(run, seen.observed)
   const observed =
-    operation === 'deploy' ? await withHistories(seen.observed, sites, previous?.plan) : seen.observed
-  if (mode === 'plan') await showUpgradeEvidence(run, sites, observed)
-  const planned = planFrom(run, observed)
+    operation === 'deploy'
+      ? await withHistories(seen.observed, sites, previous?.plan, draft.plan)
+      : seen.observed
+  if (mode === 'plan') await showUpgradeEvidence(run, sites, observed, draft.plan)
+  const planned = observed === seen.observed ? draft : planFrom(run, observed)
   const takesSnapshot =
     planned.plan.kind === 'ready' && membersIn(allStages(planned.plan), 'snapshot').length > 0
   if (!takesSnapshot) return { observed, planned }

@@ -1,4 +1,4 @@
-/** Gathers how the upgraded members have fared, while an upgrade is unfinished. */
+/** Gathers how the members with a new version or new settings have fared, while a rollout is unfinished. */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -9,8 +9,10 @@ import { errorClause } from '../../failure.js'
 import { causeWithEvidence } from '../../health/finding.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
-import { readMemberHistory } from '../../host/start-history.js'
-import type { ReadyPlan } from '../../plan/plan.js'
+import { type MemberHistories, readMemberHistory } from '../../host/start-history.js'
+import { allStages, type Plan, type ReadyPlan } from '../../plan/plan.js'
+import { membersAhead, membersGetting } from '../../plan/release/staged-settings.js'
+import { membersIn } from '../../plan/stage.js'
 import { servedVersion } from '../../plan/state/versions.js'
 import { evidenceLines } from '../../report/upgrade-evidence.js'
 import { assessHealth } from '../health/check.js'
@@ -18,34 +20,50 @@ import { hostCollector } from '../health/host-collector.js'
 import { type Run, runFor } from '../run.js'
 
 /**
- * Adds the history of each member that runs a later version than another member, or that `done`, the previous
- * step of this run, has upgraded. Otherwise it asks no host.
+ * Adds the members' histories if their versions differ, or if `next`, the plan without histories, changes
+ * versions or settings or removes a member. Otherwise it asks no host. `done` is the previous step of this run.
  */
 export const withHistories = async (
   observed: Observed,
   sites: readonly Site[],
-  done?: ReadyPlan,
+  done: ReadyPlan | undefined,
+  next: Plan,
 ): Promise<Observed> => {
   const members = memberVersions(observed)
-  const upgraded = members.filter(
-    ({ version }) =>
-      version === done?.upgrade?.to || members.some((other) => isDowngrade([version], other.version)),
-  )
-  const histories = await Promise.all(
-    upgraded.flatMap(({ member, version }) =>
-      sites
-        .filter((site) => site.member === member)
-        .map((site) =>
-          readMemberHistory(site, version).catch((error: unknown): MemberHistory => ({
-            member,
-            version,
-            unread: errorClause(error),
-          })),
-        ),
+  const isLater = (version: string): boolean => members.some((other) => isDowngrade([version], other.version))
+  if (!members.some(({ version }) => isLater(version)) && !dependsOnHistories(next)) return observed
+  const read = await Promise.all(
+    members.flatMap(({ member, version }) =>
+      sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version)),
     ),
   )
-  return histories.length === 0 ? observed : { ...observed, histories }
+  const histories = read
+    .map(({ release }) => release)
+    .filter(({ member, version, crashes = 0 }) =>
+      members.some((now) => now.member === member && now.version === version)
+        ? isLater(version) || version === done?.upgrade?.to
+        : crashes > 0,
+    )
+  const hasData = ({ member }: MemberHistory): boolean =>
+    observed.hosts.some((host) => host.member === member && host.hasMemberData)
+  const settingsHistories = read.map(({ settings }) => settings).filter(hasData)
+  return { ...observed, ...(histories.length > 0 && { histories }), settingsHistories }
 }
+
+const dependsOnHistories = (plan: Plan): boolean =>
+  plan.kind === 'ready' &&
+  [
+    ...(plan.remaining ?? []),
+    ...membersGetting(allStages(plan), 'release'),
+    ...membersGetting(allStages(plan), 'unit'),
+    ...membersIn(allStages(plan), 'remove'),
+  ].length > 0
+
+const readOrExplain = (site: Site, version: string): Promise<Pick<MemberHistories, 'release' | 'settings'>> =>
+  readMemberHistory(site, version).catch((error: unknown) => {
+    const release = { member: site.member, version, unread: errorClause(error) }
+    return { release, settings: { ...release, state: 'unknown' } }
+  })
 
 const memberVersions = ({ hosts, cluster }: Observed): readonly Pick<MemberHistory, 'member' | 'version'>[] =>
   hosts.map((host) => ({ member: host.member, version: servedVersion(host, cluster) }))
@@ -55,9 +73,12 @@ export const showUpgradeEvidence = async (
   run: Run,
   sites: readonly Site[],
   observed: Observed,
+  next: Plan,
 ): Promise<void> => {
-  const { histories } = observed
-  if (histories === undefined) return
+  const lacking =
+    next.kind === 'ready' ? [...membersGetting(allStages(next), 'unit'), ...(next.remaining ?? [])] : []
+  const histories = observed.histories ?? membersAhead(observed, lacking)
+  if (histories.length === 0) return
   const { desired } = run.inputs
   const members = membersAsTheyAre(desired, observed)
   const once = runFor(run, {
@@ -81,6 +102,7 @@ export const showUpgradeEvidence = async (
   const evidence = memberVersions(observed).map(({ member, version }): MemberEvidence => ({
     member,
     version,
+    ...(observed.histories === undefined && { ofSettings: true }),
     history: histories.find((history) => history.member === member),
     ...(typeof health === 'string' ? { findings: [`not checked: ${health}`] } : healthOf(member, health)),
   }))

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 67;
-exports.ids = [67];
+exports.id = 243;
+exports.ids = [243];
 exports.modules = {
 
 /***/ 98655:
@@ -116,78 +116,173 @@ const askWithoutTls = async (session, sockets) => {
 
 /***/ }),
 
-/***/ 93419:
+/***/ 33555:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   D: function() { return /* binding */ readMemberHistory; }
-/* harmony export */ });
-/* unused harmony export parseMemberHistory */
-/* harmony import */ var _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(2544);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(4978);
-/* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57568);
+
+// EXPORTS
+__webpack_require__.d(__webpack_exports__, {
+  D3: function() { return /* binding */ readMemberHistory; }
+});
+
+// UNUSED EXPORTS: FAILURE_RESULT, RESTART_SCHEDULED, STARTED, STARTING, STOPPING, parseMemberHistory
+
+// EXTERNAL MODULE: ./src/cluster/version.ts
+var cluster_version = __webpack_require__(98898);
+// EXTERNAL MODULE: ./src/cluster/roll/history.ts
+var roll_history = __webpack_require__(2544);
+;// CONCATENATED MODULE: ./src/cluster/roll/crash-window.ts
+/*
+ * Decides from a member's audit entries which of its crashes count against a rollout. They count from the
+ * member's first restart with the change, until the restart operation accepts them or a deploy takes the
+ * change back. No other entry moves the start, so a repair cannot clear a crash.
+ */
+
+
+const WHOLE_JOURNAL = { start: -1, isPartial: true };
+const begins = ({ what }, ...texts) => texts.some((text) => `${what} `.startsWith(`${text} `));
+const parseRolled = (entry) => {
+	if (!begins(entry, roll_history/* ROLLED_ENTRY */.sh))
+		return undefined;
+	const [version = '', changes] = entry.what.slice(roll_history/* ROLLED_ENTRY */.sh.length + 1).split(' changes=');
+	return { version, changes: changes?.split(',') };
+};
+const lastRestart = (entries) => entries.findLast((entry) => begins(entry, roll_history/* ROLLED_ENTRY */.sh, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
+const windowAt = ({ index }, entries) => {
+	const [first, ...later] = entries.filter((entry) => entry.index < index &&
+		begins(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLED_ENTRY */.sh, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
+	const isFirstChange = !later.some((entry) => parseRolled(entry)?.changes?.includes('version'));
+	const isPartial = first !== undefined && begins(first, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && isFirstChange;
+	return { changedAt: index, start: index, isPartial };
+};
+const withAcceptance = (window, entries) => {
+	const accepted = entries.findLast((entry) => begins(entry, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? -1;
+	return accepted > window.start ? { ...window, start: accepted, isPartial: false } : window;
+};
+const releaseWindow = (entries, running) => {
+	let window = { ...WHOLE_JOURNAL, version: '' };
+	let isReplaced = false;
+	const continuesOn = (version) => version === window.version || (isReplaced && (0,cluster_version/* isDowngrade */.qk)([window.version], version));
+	// Nobody recorded when the member got this version, so every crash since the last record may be on it.
+	const unrecorded = (version, end) => {
+		const start = entries.findLast((entry) => entry.index < end && begins(entry, roll_history/* ROLLED_ENTRY */.sh, roll_history/* BOOTSTRAPPED_ENTRY */.xo));
+		return { start: start?.index ?? -1, isPartial: true, version };
+	};
+	for (const entry of entries) {
+		const rolled = parseRolled(entry);
+		if (begins(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo))
+			window = { ...WHOLE_JOURNAL, version: '' };
+		if (begins(entry, roll_history/* JOINED_ENTRY */.lP, roll_history/* RESTORED_ENTRY */.AZ))
+			isReplaced = true;
+		if (rolled === undefined)
+			continue;
+		const { version, changes } = rolled;
+		if (version !== window.version && (changes?.includes('version') || !continuesOn(version)))
+			window =
+				changes?.includes('version') === false
+					? unrecorded(version, entry.index)
+					: { ...windowAt(entry, entries), version };
+		if (version === window.version)
+			isReplaced = false;
+	}
+	return withAcceptance(continuesOn(running) ? window : unrecorded(running, Infinity), entries);
+};
+const settingsWindow = (entries) => {
+	let window = { ...WHOLE_JOURNAL, state: 'unknown' };
+	for (const entry of entries) {
+		const rolled = parseRolled(entry);
+		// A member joins with the requested settings, unless it replaces one that may have had them already.
+		const mayBeStaged = rolled
+			? rolled.changes === undefined
+			: begins(entry, roll_history/* JOINED_ENTRY */.lP) && (window.state === 'settled' || window.changedAt === undefined);
+		if (rolled?.changes?.includes('settings') || begins(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* SETTINGS_ENDED_ENTRY */.kX))
+			window = { ...windowAt(entry, []), state: 'settled' };
+		else if (window.state === 'staged')
+			continue;
+		else if (rolled?.changes?.includes('staged-settings'))
+			window = { ...windowAt(entry, []), state: 'staged' };
+		else if (mayBeStaged)
+			window = { ...windowAt(entry, entries), state: 'unknown' };
+	}
+	return withAcceptance(window, entries);
+};
+
+// EXTERNAL MODULE: ./src/failure.ts
+var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/host/refusal.ts
+var refusal = __webpack_require__(4978);
+// EXTERNAL MODULE: ./src/host/scripts.ts + 2 modules
+var scripts = __webpack_require__(57568);
+// EXTERNAL MODULE: ./src/host/service.ts
+var host_service = __webpack_require__(39609);
+;// CONCATENATED MODULE: ./src/host/start-history.ts
+
 
 
 
 
 const STARTING = '7d4958e842da4a758f6c1cdc7b36dcc5';
 const STARTED = '39f53479d3a045ac8e11786248231fbf';
-const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f69';
+const STOPPING = 'de5b426a63be47a7b6ac3eaac82e2f6f';
 const FAILURE_RESULT = 'd9b373ed55a64feb8242e02dbe79a49c';
 const RESTART_SCHEDULED = '5eb03494b6584870a536b337290809b3';
 const readMemberHistory = async (site, version) => {
-	const what = 'cannot check whether etcd has crashed since its upgrade';
-	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_2__/* .runScript */ .j3)(site, {
+	const what = 'cannot check whether etcd has crashed since its last change';
+	const service = site.layout.serviceName;
+	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
 		label: 'read the history of the service',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['start-history'],
-		args: [site.layout.serviceName],
+		script: scripts.sh['start-history'],
+		args: [service],
 		timeoutMs: 40_000,
 		what,
 	});
-	const history = parseMemberHistory(stdout, { member: site.member, version });
-	if (history)
-		return history;
-	throw new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ what, where: site.member, why: 'the output of its host is incomplete', ..._failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RETRY */ .p6 });
+	const histories = parseMemberHistory(stdout, { member: site.member, version, service });
+	if (histories)
+		return histories;
+	throw new failure/* Failure */.HR({ what, where: site.member, why: 'the output of its host is incomplete', ...failure/* RETRY */.p6 });
 };
-const parseMemberHistory = (output, subject) => {
+const parseMemberHistory = (output, { member, version, service }) => {
 	const [header, ...entries] = output.split(/^(?=__REALTIME_TIMESTAMP=)/m).map(parseFields);
 	const nowMs = Number(header?.get('NOW')) * 1000;
 	if (!Number.isFinite(nowMs) || !(entries.at(-1) ?? header)?.has('END'))
 		return undefined;
 	const agoMs = (index) => Math.max(0, nowMs - Number(entries[index]?.get('__REALTIME_TIMESTAMP')) / 1000) || 0;
-	const { upgradedAt, restartedAt } = findOwnEntries(entries, subject);
 	const exits = unexpectedExits(entries);
 	const counter = /^\d+$/.test(header?.get('NRestarts') ?? '') ? Number(header?.get('NRestarts')) : undefined;
 	const counted = counter ? exits.filter(({ isRestarted }) => isRestarted).slice(-counter) : [];
-	const sinceRestart = exits.filter(({ index }) => restartedAt !== undefined && index > restartedAt);
 	const isCrash = ({ isFailedStart }) => !isFailedStart;
-	const crashes = Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, sinceRestart.filter(isCrash).length);
-	const last = crashes > 0 ? exits.findLast(isCrash) : undefined;
+	const crashesAfter = (start) => Math.max((counter ?? 0) - counted.filter((exit) => !isCrash(exit)).length, exits.filter((exit) => exit.index > start && isCrash(exit)).length);
+	const historyOf = ({ changedAt, start, isPartial }) => {
+		const crashes = crashesAfter(start);
+		const last = exits.findLast((exit) => exit.index > start && isCrash(exit));
+		return {
+			member,
+			version,
+			...(changedAt !== undefined && { upgradedAgoMs: agoMs(changedAt) }),
+			...((counter !== undefined || crashes > 0) && { crashes }),
+			...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
+			...(isPartial && { isPartial }),
+		};
+	};
+	const own = ownEntries(entries, member, service);
+	const [release, settings] = [releaseWindow(own, version), settingsWindow(own)];
 	return {
-		...subject,
-		...(upgradedAt !== undefined && { upgradedAgoMs: agoMs(upgradedAt) }),
-		...((counter !== undefined || crashes > 0) && { crashes }),
-		...(last && { lastCrash: { agoMs: agoMs(last.index), result: last.result } }),
-		...(restartedAt === undefined && { isPartial: true }),
+		release: { ...historyOf(release), version: release.version },
+		settings: { ...historyOf(settings), state: settings.state },
+		hasCrashedSinceRestart: crashesAfter(lastRestart(own)) > 0,
 	};
 };
 const parseFields = (text) => new Map(text.split('\n').map((line) => {
 	const [name = '', ...value] = line.split('=');
 	return [name, value.join('=')];
 }));
-const findOwnEntries = (entries, { member, version }) => {
-	let found = {};
-	entries.forEach((fields, index) => {
-		const says = (what) => `${fields.get('MESSAGE')} `.startsWith(`${member}: ${what} `);
-		if (says(`${_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh} ${version}`))
-			found = { upgradedAt: found.upgradedAt ?? index, restartedAt: index };
-		else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLLED_ENTRY */ .sh))
-			found = {};
-		else if (says(_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .RESTARTED_ENTRY */ .W3))
-			found = { ...found, restartedAt: index };
+const ownEntries = (entries, member, service) => {
+	const named = entries.flatMap((fields, index) => {
+		const line = (0,host_service/* parseAuditLine */.bd)(fields.get('MESSAGE') ?? '');
+		return line?.member === member ? { ...line, index } : [];
 	});
-	return found;
+	const first = named.find((entry) => entry.service === service)?.index ?? Infinity;
+	return named.filter((entry) => entry.service === undefined ? entry.index < first : entry.service === service);
 };
 const unexpectedExits = (entries) => {
 	const exits = new Map();
@@ -1328,4 +1423,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'aceaf923e5be1b131feded3355dc93e9e5133d68854cc069cc507fbfd450881c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '58c2bd4d5b2e7c7e4aa3c9790759f339ee58ec6be74f63a3a908b420681af0d4') throw new Error('etcd-deploy was updated during this run; run it again');
