@@ -8,7 +8,7 @@ import { FROM_PULL_REQUEST } from './inputs/forge.js'
 import { type Inputs, readInputs, wantsSummary } from './inputs/read.js'
 import { secretTexts } from './inputs/secrets.js'
 import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
-import { BY_VARIABLE, BY_WORKFLOW, inputFailure, isFleetWord, PLANS_FOR } from './inputs/table.js'
+import { BY_GITLAB, BY_VARIABLE, BY_WORKFLOW, inputFailure, isFleetWord, PLANS_FOR } from './inputs/table.js'
 import { detectPlace } from './place.js'
 import { planKind } from './plan/plan-kind.js'
 import { layOutError } from './report/error-layout.js'
@@ -252,7 +252,7 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }: Job, keyrin
   const inputs = readInputs(source.read, process.env, startedAt, {
     ...source,
     keyring,
-    secrets: system === 'github' ? BY_WORKFLOW : BY_VARIABLE,
+    secrets: system === 'github' ? BY_WORKFLOW : system === 'gitlab' ? BY_GITLAB : BY_VARIABLE,
   })
   const knownHosts = source.from['ssh-known-hosts']
   if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')

@@ -21,13 +21,8 @@ interface GitLabJob {
 
 /** Returns the jobs of a pipeline, with the keys that they inherit from the component and with `extends`. */
 export const gitLabJobs = (text: string) => {
-  const {
-    include = [],
-    workflow,
-    ...rest
-  } = parse(text, { merge: true }) as {
+  const { include = [], ...rest } = parse(text, { merge: true }) as {
     include?: readonly { inputs: Readonly<Record<string, string>> }[]
-    workflow?: GitLabJob
   }
   const own = rest as Readonly<Record<string, GitLabJob>>
   const [, template] = parseAllDocuments(textOf('templates/etcd-deploy.yml'))
@@ -41,8 +36,7 @@ export const gitLabJobs = (text: string) => {
       ...[own[name]?.extends ?? []].flat().map(resolve),
       own[name],
     ) as GitLabJob
-  const jobs = [...new Set([...operations.keys(), ...Object.keys(own)])]
+  return [...new Set([...operations.keys(), ...Object.keys(own)])]
     .filter((name) => !name.startsWith('.'))
     .map((name) => ({ operation: operations.get(name), script: [], ...resolve(name) }))
-  return { workflow, jobs }
 }

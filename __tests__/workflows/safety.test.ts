@@ -300,7 +300,7 @@ describe.each([
   ['docs/other-ci.md#gitlab', otherCiBlock('GitLab').text, otherCiBlock('GitLab').section],
   ['docs/examples/gitlab/fleet.yml', textOf('docs/examples/gitlab/fleet.yml'), undefined],
 ])('the GitLab pipeline %s', (name, text, section) => {
-  const { workflow, jobs } = gitLabJobs(text)
+  const jobs = gitLabJobs(text)
   const deploys = jobs.filter(
     ({ operation, script }) => operation === 'deploy' || script.join().includes('etcd-deploy deploy'),
   )
@@ -308,7 +308,9 @@ describe.each([
   it('deploys only from the default branch', () => {
     expect(deploys).not.toEqual([])
     for (const { rules } of deploys)
-      expect([workflow?.rules, rules]).toContainEqual([{ if: '$CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH' }])
+      expect(rules).toEqual([
+        { if: expect.stringMatching(/^\$CI_COMMIT_BRANCH == \$CI_DEFAULT_BRANCH(?: && [^|]+)?$/) as string },
+      ])
   })
 
   it('has the approval that the table and its description state', () => {

@@ -150,6 +150,13 @@ export const BY_VARIABLE: SecretWords = {
   handedOn: () => '',
 }
 
+export const BY_GITLAB: SecretWords = {
+  ...BY_VARIABLE,
+  example: (input) => `the CI/CD variable ${variableOf(input)}`,
+  emptyBecause:
+    'its CI/CD variable is not set, has another environment scope, or is protected while this branch is not',
+}
+
 /** `more` is inserted after "is empty". */
 export const emptySecretFault = (words: SecretWords, input: InputName, more = ''): Fault => ({
   value: '',

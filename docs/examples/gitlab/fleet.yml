@@ -29,7 +29,7 @@ default:
 
 .change:
   rules:
-    - if: $CI_PIPELINE_SOURCE != "schedule"
+    - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH && $CI_PIPELINE_SOURCE != "schedule"
 
 .deploy:
   extends: [.cluster, .change]
