@@ -2052,6 +2052,8 @@ var src_text = __webpack_require__(48992);
 
 
 
+
+
 const MAX_ISSUE_BYTES = 60_000;
 const fingerprint = (value) => (0,external_node_crypto_.createHash)('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12);
 const clusterNames = ({ read, cluster, file }) => {
@@ -2083,9 +2085,30 @@ const notificationIfKilled = (inputs) => {
 	if (target === undefined)
 		return undefined;
 	const why = 'run was cancelled, timed out or crashed before it had a result.';
+	const unfinished = { fingerprint: 'unfinished', markdown: `The ${why}` };
 	return target.isComment
 		? { kind: 'comment', ...target.about, digest: '', markdown: `**No plan:** the ${why}` }
-		: { kind: 'issue', ...target.about, problem: { fingerprint: 'unfinished', markdown: `The ${why}` } };
+		: { kind: 'issue', ...target.about, problem: withRetryAdvice(inputs, unfinished) };
+};
+const retryAdvice = ({ read }) => {
+	const operation = read('operation');
+	if (operation === 'plan')
+		return 'Nothing is deployed until a plan passes. After the fix, select _Run workflow_.';
+	if (operation !== 'deploy')
+		return undefined;
+	const how = read('expect-plan') === forge/* FROM_PULL_REQUEST */.L
+		? `_Run workflow_ retries the approved plan. If that plan is stale or has no approval, ${NEW_PULL_REQUEST}.`
+		: 'To plan and deploy again, select _Run workflow_.';
+	return `**The cluster may differ from its configuration until a deploy passes.** ${how}`;
+};
+const withRetryAdvice = (inputs, problem) => {
+	const advice = retryAdvice(inputs);
+	if (advice === undefined)
+		return problem;
+	return {
+		fingerprint: fingerprint([problem.fingerprint, process.env['GITHUB_SHA']]),
+		markdown: `${problem.markdown.trimEnd()}\n\n${advice}`,
+	};
 };
 const notificationOf = (inputs, outcome, errorText = '') => {
 	const target = describeTarget(inputs);
@@ -2103,12 +2126,16 @@ const notificationOf = (inputs, outcome, errorText = '') => {
 		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(shown)['plan-markdown'];
 		return { kind: 'comment', ...about, digest, markdown };
 	}
-	if (failure === undefined)
-		return { kind: 'issue', ...about };
+	if (failure === undefined) {
+		// After a revert or a deploy from a terminal, the plan is empty, so no deploy job would close its issue.
+		const isUpToDate = outcome.operation === 'plan' && outcome.plan && (0,plan_kind/* planKind */.yM)(outcome.plan) === 'none';
+		const deploys = isUpToDate ? clusterNames(inputs).map((name) => `${name} deploy`) : [];
+		return { kind: 'issue', ...about, subjects: [...about.subjects, ...deploys] };
+	}
 	// Maintenance is no recovery either, so an open issue stays open.
 	if (isPlannedOutage(outcome))
 		return undefined;
-	return { kind: 'issue', ...about, problem: describeProblem(outcome, errorText) };
+	return { kind: 'issue', ...about, problem: withRetryAdvice(inputs, describeProblem(outcome, errorText)) };
 };
 const isPlannedOutage = ({ verdict, cancelled }) => verdict !== undefined &&
 	!cancelled &&
@@ -2544,7 +2571,7 @@ const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) =>
 	const inputs = (0,read/* readInputs */.Ko)(source.read, process.env, startedAt, {
 		...source,
 		keyring,
-		secrets: system === 'github' ? table/* BY_WORKFLOW */.gX : table/* BY_VARIABLE */.Jm,
+		secrets: system === 'github' ? table/* BY_WORKFLOW */.gX : system === 'gitlab' ? table/* BY_GITLAB */.Ol : table/* BY_VARIABLE */.Jm,
 	});
 	const knownHosts = source.from['ssh-known-hosts'];
 	if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
@@ -41482,4 +41509,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '58c2bd4d5b2e7c7e4aa3c9790759f339ee58ec6be74f63a3a908b420681af0d4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '86fd0666bd6196cedcb70cc206b3b3cf450c2ab56427bde7edd96cd5e1afdabf') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,12 +1,17 @@
 import { marked } from 'marked'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { knownSignal } from '../../src/health/signal.js'
 import { reportedVerdict } from '../../src/health/verdict.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
 import { layOutError } from '../../src/report/error-layout.js'
 import type { Outcome } from '../../src/report/outcome.js'
-import { clusterNames, type GivenInputs, notificationOf } from '../../src/run/ending/notification.js'
+import {
+  clusterNames,
+  type GivenInputs,
+  notificationIfKilled,
+  notificationOf,
+} from '../../src/run/ending/notification.js'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import { good, unhealthy, withEndpoint } from '../cluster/answers.fixture.js'
 import { TOKEN } from '../forge/github-server.js'
@@ -139,6 +144,46 @@ describe('the problem that an alert issue reports', () => {
     ])
     expect(markdown).toContain('@everyone')
     expect(markdown.length).toBeLessThan(60_000)
+  })
+})
+
+describe('the issue of a deploy', () => {
+  const DEPLOY = { notify: 'issue', operation: 'deploy' }
+  const REVIEWED = { ...DEPLOY, 'expect-plan': 'pull-request' }
+  const refused = outcome({ failure: { what: 'it was refused' } })
+  const problemsOf = (texts: Texts) =>
+    [notificationOf(given(texts), refused, 'it was refused'), notificationIfKilled(given(texts))].map(
+      (each) => (each?.kind === 'issue' ? each.problem : undefined),
+    )
+
+  it.each<readonly [Texts, RegExp]>([
+    [DEPLOY, /may differ from its configuration.*To plan and deploy again, select _Run workflow_/],
+    [REVIEWED, /may differ from its configuration.*stale or has no approval, open a pull request/],
+    [{ ...DEPLOY, operation: 'plan' }, /Nothing is deployed.*select _Run workflow_/],
+  ])('ends with the way forward after a failed or killed run with %j', (texts, advice) => {
+    for (const problem of problemsOf(texts)) expect(problem?.markdown.split('\n').at(-1)).toMatch(advice)
+  })
+
+  it.each([
+    ['deploy', 4],
+    ['plan', 4],
+    ['health', 2],
+  ])('gets a comment for each further commit that fails, unlike a health check: %s', (operation, count) => {
+    onTestFinished(() => void vi.unstubAllEnvs())
+    const fingerprints = ['first', 'second', 'second'].flatMap((commit) => {
+      vi.stubEnv('GITHUB_SHA', commit)
+      return problemsOf({ ...DEPLOY, operation }).map((problem) => problem?.fingerprint)
+    })
+    expect(new Set(fingerprints).size).toBe(count)
+  })
+
+  it('is closed by a plan without changes, after which the workflow skips its deploy', () => {
+    const closedBy = (plan: Outcome['plan']) =>
+      notificationOf(given({ ...DEPLOY, operation: 'plan' }), outcome({ operation: 'plan', plan }))?.subjects
+    expect(closedBy({ ...rollPlan, stages: [] })).toEqual(
+      expect.arrayContaining(['production plan', 'production deploy']),
+    )
+    expect(closedBy(rollPlan)).not.toContain('production deploy')
   })
 })
 

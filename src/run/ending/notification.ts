@@ -4,6 +4,7 @@ import { isOperationWord, isPlanOnly, operationAndMode, operationWord } from '..
 import type { Notification } from '../../forge/notify.js'
 import { hasQuorum } from '../../health/quorum.js'
 import { isOnlyMaintenance } from '../../health/rules/maintenance.js'
+import { FROM_PULL_REQUEST } from '../../inputs/forge.js'
 import { looksSecret } from '../../inputs/looks-secret.js'
 import type { Source } from '../../inputs/source.js'
 import { CLUSTER_NAME } from '../../inputs/table.js'
@@ -13,6 +14,7 @@ import type { Outcome } from '../../report/outcome.js'
 import { renderOutputs } from '../../report/outputs.js'
 import { redactAll } from '../../report/redact.js'
 import { visible } from '../../text.js'
+import { NEW_PULL_REQUEST } from './spent-approval.js'
 
 /** The inputs, which need not be valid. */
 export type GivenInputs = Pick<Source, 'read' | 'cluster' | 'file'>
@@ -57,9 +59,34 @@ export const notificationIfKilled = (inputs: GivenInputs): Notification | undefi
   const target = describeTarget(inputs)
   if (target === undefined) return undefined
   const why = 'run was cancelled, timed out or crashed before it had a result.'
+  const unfinished = { fingerprint: 'unfinished', markdown: `The ${why}` }
   return target.isComment
     ? { kind: 'comment', ...target.about, digest: '', markdown: `**No plan:** the ${why}` }
-    : { kind: 'issue', ...target.about, problem: { fingerprint: 'unfinished', markdown: `The ${why}` } }
+    : { kind: 'issue', ...target.about, problem: withRetryAdvice(inputs, unfinished) }
+}
+
+type Problem = Readonly<Record<'fingerprint' | 'markdown', string>>
+
+const retryAdvice = ({ read }: GivenInputs): string | undefined => {
+  const operation = read('operation')
+  if (operation === 'plan')
+    return 'Nothing is deployed until a plan passes. After the fix, select _Run workflow_.'
+  if (operation !== 'deploy') return undefined
+  const how =
+    read('expect-plan') === FROM_PULL_REQUEST
+      ? `_Run workflow_ retries the approved plan. If that plan is stale or has no approval, ${NEW_PULL_REQUEST}.`
+      : 'To plan and deploy again, select _Run workflow_.'
+  return `**The cluster may differ from its configuration until a deploy passes.** ${how}`
+}
+
+/** Each commit that is not deployed is news to its author, even if the cause is the same as before. */
+const withRetryAdvice = (inputs: GivenInputs, problem: Problem): Problem => {
+  const advice = retryAdvice(inputs)
+  if (advice === undefined) return problem
+  return {
+    fingerprint: fingerprint([problem.fingerprint, process.env['GITHUB_SHA']]),
+    markdown: `${problem.markdown.trimEnd()}\n\n${advice}`,
+  }
 }
 
 /**
@@ -89,10 +116,15 @@ export const notificationOf = (
     const markdown = hint + renderOutputs(shown)['plan-markdown']
     return { kind: 'comment', ...about, digest, markdown }
   }
-  if (failure === undefined) return { kind: 'issue', ...about }
+  if (failure === undefined) {
+    // After a revert or a deploy from a terminal, the plan is empty, so no deploy job would close its issue.
+    const isUpToDate = outcome.operation === 'plan' && outcome.plan && planKind(outcome.plan) === 'none'
+    const deploys = isUpToDate ? clusterNames(inputs).map((name) => `${name} deploy`) : []
+    return { kind: 'issue', ...about, subjects: [...about.subjects, ...deploys] }
+  }
   // Maintenance is no recovery either, so an open issue stays open.
   if (isPlannedOutage(outcome)) return undefined
-  return { kind: 'issue', ...about, problem: describeProblem(outcome, errorText) }
+  return { kind: 'issue', ...about, problem: withRetryAdvice(inputs, describeProblem(outcome, errorText)) }
 }
 
 /** A run that failed without an error finding has another cause, such as a missed backup. */
@@ -115,7 +147,7 @@ const planWord = ({ operation }: Outcome): Outcome['operation'] =>
 
 type ListedFinding = Readonly<Record<'severity' | 'kind' | 'member' | 'message', string>>
 
-const describeProblem = (outcome: Outcome, errorText: string) => {
+const describeProblem = (outcome: Outcome, errorText: string): Problem => {
   const outputs = renderOutputs(outcome)
   const findings = JSON.parse(outputs.findings) as readonly ListedFinding[]
   const labelOf = ({ severity, kind, member }: ListedFinding): string =>
