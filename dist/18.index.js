@@ -1591,7 +1591,7 @@ const flagsForPeers = ({ peerUrl, address }, host) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(!isOpen, { name: 'listen-peer-urls', value: own }),
 	];
 };
-const isClosedToPeers = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)));
+const isClosedToPeers = (members, observed) => members.length === 1 && members.every((member) => flagsForPeers(member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)));
 
 
 /***/ }),
@@ -1693,7 +1693,7 @@ const planContainers = (asked, observed) => {
 const refusalOfIncompleteAdopted = (desired, observed) => {
 	const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData);
 	const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-		const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
+		const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
 		const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, member);
 		const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member.name);
 		if (adopted && !hasData) {
@@ -1774,7 +1774,7 @@ const bootstrapFindings = (desired, observed) => [
 	...reachabilityFindings(desired.members, observed),
 ];
 const newMemberFindings = (desired, observed, member, { expectsFiles } = { expectsFiles: false }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name), [
 		...portFindings(desired, host),
 		...conflictingEtcdFindings(desired, member, host),
@@ -1851,7 +1851,7 @@ const portFindings = ({ etcd }, { listeners, service }) => {
 const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const begun = hasFormedCluster(desired, observed);
 	const hosts = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 		const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(desired, member, host);
 		const phase = begun && host.process !== undefined ? 'formed' : 'starting';
 		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
@@ -1869,7 +1869,7 @@ const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
 	const verb = kind === 'fresh' ? 'bootstrap' : 'finish the bootstrap of';
 	const remarks = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .environmentRemarks */ .TI)(desired, observed);
 	const notes = [
-		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member), desired.layout)),
+		...desired.members.flatMap((member) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_4__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member), desired.layout)),
 		...remarks.notes,
 		...(0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_12__/* .otherEtcdNotes */ .Ge)(desired, observed),
 		...destroyedNotes(observed),
@@ -1903,7 +1903,7 @@ const destroyedNotes = ({ hosts }) => {
 		: [];
 };
 const hasFormedCluster = (desired, observed) => observed.cluster !== undefined ||
-	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w)(observed, member).service.activeState === 'active');
+	desired.members.some((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member).service.activeState === 'active');
 
 
 /***/ }),
@@ -1961,7 +1961,7 @@ const layoutInUnit = (desired, host) => {
 	return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .KEPT_INPUTS */ .fe }, [present]) };
 };
 const evidenceOf = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member);
 	const { dataDir } = desired.layout;
 	const marker = host.bootstrapMarker;
 	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .bootstrapMarker */ .Zn)(desired));
@@ -2040,7 +2040,7 @@ const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
 	return undefined;
 };
 const dormantEvidence = (desired, observed, member, others = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
-	const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+	const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
 	const [first] = found;
 	return first === undefined
 		? undefined
@@ -2133,7 +2133,7 @@ const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MOD
 const isNameTurnedAway = (host, hosts) => {
 	const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
 	const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
-	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U)(other));
+	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(other));
 	return others.every(turnsAway) && others.some(trusts);
 };
 const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) ?? '';
@@ -2963,7 +2963,7 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const { release } = desired;
 	const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_16__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
 	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
@@ -2973,10 +2973,9 @@ const memberChange = (desired, observed, member, context) => {
 	return release.kept ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const moves = moved.filter((entry) => entry.member.name === member.name);
-	const statuses = observed.cluster?.statuses;
-	const status = statuses?.find((candidate) => candidate.member === member.name);
+	const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name);
 	const active = host.service.activeState === 'active';
 	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
 	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_11__/* .differencesOf */ .g6)(desired, member, host, {
@@ -3016,7 +3015,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	return {
 		member,
 		host,
-		down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
+		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .isMemberDown */ .Rd)(observed, member),
 		cutOff: cutOff && canSwapWhileRunning,
 		leads: status?.isLeader ?? false,
 		mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
@@ -4054,7 +4053,7 @@ const checkHost = (planned) => CHECKS.filter(({ stops }) => stops.some((work) =>
 const reworkFindings = (desired, observed, member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkHost({
 	desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 	observed,
-	host: (0,hosts/* hostOf */.w)(observed, member),
+	host: (0,hosts/* hostOf */.w4)(observed, member),
 	works: new Set(['rework']),
 }));
 const restartFindings = (desired, observed) => [
@@ -4379,7 +4378,7 @@ const isCutOff = (host, hosts, now) => {
 		return true;
 	// The CAs that a process trusts are unknown if it has no CA file, or that has changed since its start.
 	const known = hosts.every(({ files, process, adopted }) => files.ca !== undefined && adopted?.peerCaPem !== '' && process?.caChangedSince !== true);
-	return known && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U)(other)));
+	return known && !hosts.some((other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .peerCaOn */ .U$)(other)));
 };
 const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 	const { ips = [] } = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_3__/* .readCertificate */ .w$)(files.peerCertificate?.text ?? '')?.sans ?? {};
@@ -4387,19 +4386,19 @@ const uncoveredSourceAddresses = ({ files, rejectedFrom = [] }) => {
 };
 const hostTime = ({ clockSkewMs }, now) => new Date(now.getTime() + clockSkewMs);
 const unreachedPeers = (desired, observed, member) => {
-	const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
+	const { peers } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
 	if (peers === undefined || observed.cluster === undefined)
 		return [];
 	const { members: listed, statuses } = observed.cluster;
 	const isUp = ({ name }) => statuses?.some((status) => status.member === name) ??
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { ...member, name }).service.activeState === 'active';
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { ...member, name }).service.activeState === 'active';
 	return desired.members.filter((other) => {
 		const id = listed.find(({ name }) => name === other.name)?.id;
 		return other.name !== member.name && id !== undefined && isUp(other) && !peers.includes(id);
 	});
 };
 const peerProxyVariable = (observed, member, others) => {
-	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member);
+	const { environment } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
 	const variables = (environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) ?? [];
 	return others.flatMap(({ peerUrl }) => {
 		const port = Number(/:(\d+)$/.exec(peerUrl)?.[1]);
@@ -4416,7 +4415,7 @@ const proxyReasons = (desired, observed, member) => {
 		: [`runs with ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .formatVariable */ .Sz)(proxy)}, and has no outgoing connection to ${namesWithCommas(cut)}`];
 };
 const linksMendedBy = (desired, observed, member) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, member));
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member));
 	if (settings !== undefined && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensForPeersOf */ .OJ)(settings, member))
 		return 'all';
 	return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined;
@@ -4435,7 +4434,7 @@ const proxyWarnings = (desired, observed, member) => {
 	];
 };
 const linkFindings = (desired, observed, mended, refused = []) => {
-	const uncovered = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name })).length > 0, name));
+	const uncovered = desired.members.flatMap(({ name }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(uncoveredSourceAddresses((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })).length > 0, name));
 	const cut = new Map(desired.members.map((member) => [member.name, unreachedPeers(desired, observed, member)]));
 	const isCut = (from, to) => cut.get(from)?.some(({ name }) => name === to) ?? false;
 	return desired.members.flatMap(({ name }) => {
@@ -4457,7 +4456,7 @@ const linkFindings = (desired, observed, mended, refused = []) => {
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(name),
 			problem: `has no outgoing connection to ${namesWithCommas(others)}`,
 			next: LINK_ADVICE,
-			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w)(observed, { name })),
+			...rejectedSourceCause((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, { name })),
 		};
 	});
 };
@@ -5678,7 +5677,7 @@ const isTakeOverByInputs = (desired, hosts) => {
 };
 const isOtherServiceMeant = (desired, observed, given) => given.serviceName === undefined &&
 	(given.peerPort ?? given.clientPort) !== undefined &&
-	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOthers */ .n$].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w)(observed, member)).some(({ relation }) => relation === 'member')));
+	(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => [_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .runningOtherEtcds */ .T1, _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__/* .dormantOthers */ .n$].some((others) => others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_5__/* .hostOf */ .w4)(observed, member)).some(({ relation }) => relation === 'member')));
 const placesToSearchFor = (desired, observed, given) => {
 	const { hosts } = observed;
 	if (isOtherServiceMeant(desired, observed, given))
@@ -5896,7 +5895,7 @@ const findDataMoves = (desired, observed) => {
 		return [];
 	const to = { data: desired.layout.dataDir, log: (0,cluster_places/* walFolder */.F9)(desired.layout) };
 	const found = desired.members.flatMap((member) => {
-		const host = (0,state_hosts/* hostOf */.w)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		// Moving the data of another tool's member would write our unit. Its differences name `layout: own`.
 		const from = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted ? undefined : currentDirectories(host);
 		if (from === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) === undefined)
@@ -5912,18 +5911,18 @@ const refusalWithoutMoveData = (desired, observed) => {
 	if (cluster === undefined)
 		return undefined;
 	const { members, leaving = [], prune, layout } = desired;
-	const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member).process !== undefined);
+	const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
 	if (elsewhere.length === 0 || (0,who_joins_and_leaves/* membershipChange */.pA)(desired, observed))
 		return undefined;
 	const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* listedAt */.PL)(cluster, peerUrl));
 	const dataDirs = members
 		.filter(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl))
-		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w)(observed, member))?.data ?? []);
-	const isSplit = new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !(0,state_hosts/* hostOf */.w)(observed, member).hasMemberData);
+		.flatMap((member) => currentDirectories((0,state_hosts/* hostOf */.w4)(observed, member))?.data ?? []);
+	const isSplit = new Set(dataDirs).size > 1 && elsewhere.some(({ member }) => !(0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	if (!changesMembers && !isSplit)
 		return undefined;
 	const next = `the members have different directories: set move-data to true, which brings the data of all to ${layout.dataDir}`;
-	const findings = elsewhere.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member), true).map((finding) => ({
+	const findings = elsewhere.flatMap(({ member }) => (0,identity/* memberIdentityFindings */.Bp)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member), true).map((finding) => ({
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 		...finding,
 		...(isSplit && finding.advice?.set?.['move-data'] !== undefined && { next }),
@@ -5953,19 +5952,19 @@ const planDataMoves = (desired, observed, relocated) => {
 	const names = relocated.map(({ member }) => member.name);
 	const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
 	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl) !== undefined);
-	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w)(observed, member));
+	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const runs = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
 		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* reworkFindings */.tJ)(desired, observed, member) : []),
-		...relocated.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w)(observed, one.member))),
+		...relocated.flatMap((one) => moveTargetExistsFindings(one, (0,state_hosts/* hostOf */.w4)(observed, one.member))),
 		...learnerDuringMoveFindings(observed.cluster),
 		...listedElsewhereFindings(desired, observed),
 		// The members are started again on the release that they had.
 		...(runs === ''
 			? []
 			: (0,release_and_token/* unknownFlagFindings */.z$)(desired, runs, 'move the data first, and set it in a run after that')),
-		...relocated.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w)(observed, member)))),
+		...relocated.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)))),
 		...(0,plan_members/* memberChangeFindings */.d)(desired, observed, {
 			staying,
 			joining: [],
@@ -5984,7 +5983,7 @@ const planDataMoves = (desired, observed, relocated) => {
 		return (0,blocked/* blocked */.Z5)('the data of members cannot be moved now', { findings });
 	const { clusterId } = observed.cluster;
 	const units = relocated.map(({ member }) => {
-		const host = { ...(0,state_hosts/* hostOf */.w)(observed, member), hasMemberData: true };
+		const host = { ...(0,state_hosts/* hostOf */.w4)(observed, member), hasMemberData: true };
 		return { member: member.name, settled: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, host, observed.cluster) };
 	});
 	return {
@@ -5992,7 +5991,7 @@ const planDataMoves = (desired, observed, relocated) => {
 		clusterId,
 		units,
 		files: units
-			.map(({ member, settled }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), settled))
+			.map(({ member, settled }) => (0,text_diff/* unitChange */.ZX)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), settled))
 			.filter(({ before, after }) => before !== after),
 		stages: (0,planners/* stagesFor */.vP)({
 			...planned_work/* NO_WORK */.I,
@@ -6063,7 +6062,7 @@ const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) =
 });
 const planAddressCorrection = (desired, observed, moved) => {
 	const unlisted = moved.filter(({ member, row, up }) => {
-		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w)(observed, member));
+		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w4)(observed, member));
 		if (!up || settings === undefined)
 			return false;
 		// Its host has reverted a restart with TLS, or the run ended before that restart.
@@ -6121,9 +6120,9 @@ const planLearnersAndLostMembers = (asked, seen, now) => {
 	const { leaving = [], ...inputs } = asked;
 	const desired = {
 		...inputs,
-		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(asked, (0,state_hosts/* hostOf */.w)(seen, learner)) : asked.layout,
+		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(asked, (0,state_hosts/* hostOf */.w4)(seen, learner)) : asked.layout,
 		members: asked.members.filter((member) => {
-			const memberId = (0,state_hosts/* hostOf */.w)(seen, member).dataOf?.memberId;
+			const memberId = (0,state_hosts/* hostOf */.w4)(seen, member).dataOf?.memberId;
 			return (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
 		}),
 	};
@@ -6147,7 +6146,7 @@ const planLearnersAndLostMembers = (asked, seen, now) => {
 const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl)?.isLearner);
 const distrustsCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
 const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
-	const caPem = (0,state_hosts/* hostOf */.w)(observed, learner).files.ca?.text;
+	const caPem = (0,state_hosts/* hostOf */.w4)(observed, learner).files.ca?.text;
 	if (caPem === undefined)
 		return undefined;
 	const certificates = { ...desired.certificates, caPem, issuerPem: caPem };
@@ -6182,7 +6181,7 @@ var obstacles = __webpack_require__(72142);
 
 const unlikeMemberFindings = ({ members }, observed) => {
 	const theirs = members.flatMap((member) => {
-		const host = (0,state_hosts/* hostOf */.w)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		const { adopted } = host;
 		const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? [];
 		if (adopted === undefined || (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy' || urls.length === 0)
@@ -6226,7 +6225,7 @@ const unlikeMemberFindings = ({ members }, observed) => {
 
 
 
-const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).destination);
+const isLayoutPending = ({ members }, observed) => members.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).destination);
 const planNewLayout = (current, request, observed, now) => {
 	const version = observed.cluster?.statuses?.[0]?.version ?? '';
 	const target = { ...current, release: { ...current.release, version } };
@@ -6295,7 +6294,7 @@ const withServiceUser = ({ account, ...host }) => ({
 	}),
 });
 const layoutMoveOf = (target, observed, member, now) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
 		return undefined;
 	const { destination } = host;
@@ -6630,7 +6629,7 @@ const otherPortsOf = ({ givenLayout = {} }, member, current) => fitsPort([member
 	? undefined
 	: `at ${member.peerUrl} and ${member.clientUrl}`;
 const otherAddressOf = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	// The unit of a stopped member counts only if there is data, unlike that of an unused package.
 	const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
 	const { configFile } = settings ?? {};
@@ -6648,7 +6647,7 @@ const otherAddressOf = (desired, observed, member) => {
 	return isElsewhere ? `at ${urls.join(' and ')}` : undefined;
 };
 const otherUrlFindings = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const current = (0,current_member/* currentMemberOn */.Pv)(host);
 	if (current?.managedBy !== 'other-tool')
 		return [];
@@ -6669,7 +6668,7 @@ const otherUrlFindings = (desired, observed, member) => {
 const refusalInOtherLayout = (desired, observed) => {
 	const isFound = observed.hosts.some(state_adopted/* isAdopted */.YP);
 	const elsewhere = desired.members
-		.filter((member) => !isFound || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w)(observed, member)))
+		.filter((member) => !isFound || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w4)(observed, member)))
 		.flatMap((member) => otherUrlFindings(desired, observed, member));
 	// Other checks explain a foreign etcd on only some hosts of a cluster that was not found.
 	if (elsewhere.length >= (isFound ? 1 : desired.members.length))
@@ -7519,7 +7518,7 @@ const planRejectedCertificatesFirst = (asked, observed, now) => {
 	return planOnlyRenewals({ ...asked, members }, observed, now, ({ cutOff }) => cutOff);
 };
 const isVoterWithData = (observed, member) => {
-	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w)(observed, member);
+	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const { cluster } = observed;
 	const votes = cluster === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.isLearner === false;
 	return hasMemberData && damaged === undefined && votes;
@@ -7532,8 +7531,8 @@ const planCertificatesBeforeJoins = (asked, observed, now) => {
 	const everyone = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked) };
 	const coming = asked.members.filter((one) => typeof (0,who_joins_and_leaves/* hostRole */.$A)(asked, observed, cluster, one) === 'object');
 	const voters = (0,new_address/* withOldAddresses */.iT)(everyone, (0,moved_members/* findMovedMembers */.Qh)(everyone, observed)).members.filter((member) => isVoterWithData(observed, member));
-	const members = voters.filter((member) => (0,state_hosts/* hostOf */.w)(observed, member).process !== undefined);
-	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
+	const members = voters.filter((member) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
+	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	// A stopped member that stays is started first.
 	const waits = voters.some((one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name));
 	if (coming.length === 0 || waits || (0,steps_waypoints/* caChangeSteps */.k)(asked, hosts, now) !== undefined)
@@ -7547,7 +7546,7 @@ const planCertificatesBeforeJoins = (asked, observed, now) => {
 	return plan && { plan, desired };
 };
 const planOnlyRenewals = (desired, observed, now, isUrgent) => {
-	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
+	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const trust = (0,certificates_trust/* judgeTrust */.g)(desired, hosts, now);
 	const changes = desired.members
 		.map((member) => (0,change_member/* memberChange */.f)(desired, { ...observed, hosts }, member, { trust, now }))
@@ -7709,7 +7708,7 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 	})),
 	...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
 		const { kind, clause, next = ADVICE[kind] ?? 'leave its host out of hosts', } = (0,bootstrap_evidence/* evidenceOf */.X1)(desired, observed, member);
-		if ((0,state_hosts/* hostOf */.w)(observed, member).hasMemberData)
+		if ((0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData)
 			return [];
 		const about = (0,plan_plan/* aboutMembers */.zp)(member.name);
 		if (kind === 'foreign' || kind === 'unlinked')
@@ -7821,7 +7820,7 @@ const reportLostMembers = (desired, observed, evidence) => {
 		const gone = entry.kind === 'lost' || entry.kind === 'unlinked';
 		if (member === undefined)
 			return [];
-		const host = (0,state_hosts/* hostOf */.w)(observed, member);
+		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		const [deleted] = gone ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
 		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing) ??
 			(deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next });
@@ -7855,7 +7854,7 @@ const reportLostMembers = (desired, observed, evidence) => {
 			next: host.lost
 				? adviceToHostWithoutData(remaining, desired, host)
 				: adviceToHostWithData(remaining, desired, host),
-			...(!host.lost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w)(observed, host.member), observed.hosts)),
+			...(!host.lost && (0,change_quorum/* differentCaCause */.Pn)(desired, (0,state_hosts/* hostOf */.w4)(observed, host.member), observed.hosts)),
 		})),
 	};
 };
@@ -7967,7 +7966,7 @@ const unfitNewHosts = (desired, observed, evidence) => {
 	if (unfit.length === 0 || evidence.some((entry) => isListed(entry) && entry.kind !== 'member'))
 		return undefined;
 	const described = unfit.map((entry) => {
-		const host = (0,state_hosts/* hostOf */.w)(observed, { name: entry.member });
+		const host = (0,state_hosts/* hostOf */.w4)(observed, { name: entry.member });
 		const { dataOf, process } = host;
 		if (entry.kind === 'foreign' && (0,current_member/* holdsDataOfUnit */.g8)(host))
 			return { ...entry, next: adviceOnFormerMember((0,bootstrap_evidence/* layoutInUnit */.CR)(desired, host)) };
@@ -8010,7 +8009,7 @@ const lostDataDespiteMarker = (desired, observed, evidence) => {
 	});
 	const withData = desired.members.filter(({ name }) => !empty.includes(name));
 	// Type=notify: a unit is active only once its member has had a quorum (etcd server/etcdmain/etcd.go).
-	const wasReady = withData.some((member) => (0,state_hosts/* hostOf */.w)(observed, member).service.activeState === 'active');
+	const wasReady = withData.some((member) => (0,state_hosts/* hostOf */.w4)(observed, member).service.activeState === 'active');
 	const minority = withData.length < (0,cluster_member/* quorumOf */.NI)(desired.members.length);
 	if (lost.length === 0 && !(wasReady && minority))
 		return undefined;
@@ -8377,7 +8376,7 @@ var weak_settings = __webpack_require__(34451);
 
 const ownLayoutWarnings = (desired, observed, member) => {
 	const argv = ['etcd', ...(0,flags_flags/* memberFlags */.mR)(desired, member).map(({ name, value }) => `--${name}=${value}`)];
-	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w)(observed, member)) ?? {};
+	const { variables = [] } = (0,environment/* nextStartOf */.fp)(desired, (0,state_hosts/* hostOf */.w4)(observed, member)) ?? {};
 	const sandbox = !desired.etcd.hardening
 		? [(0,weak_settings/* sandboxWarning */.Y5)(true)]
 		: (0,unit/* sandboxLines */.RR)(desired).includes('ProtectHome=yes')
@@ -8386,7 +8385,7 @@ const ownLayoutWarnings = (desired, observed, member) => {
 	return [...(0,weak_settings/* settingWarnings */.YI)((0,settings_settings/* resolveSettings */.Mo)({ argv, variables }).known), ...sandbox];
 };
 const weaknessesOfMember = (desired, observed, member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if ((0,state_adopted/* isAdopted */.YP)(host) && !desired.ownLayout)
 		return (0,weak_settings/* settingWarnings */.YI)((0,differences/* settingsAfterRun */.zG)(desired, member, host, (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
 	const running = (0,settings_settings/* runningSettings */.t)(host);
@@ -8659,7 +8658,7 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 const planSetup = (desired, observed, joiner) => {
 	const { member, joinFlags, now } = joiner;
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const model = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .chooseModelMember */ .vI)(desired, observed.hosts);
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
 		return planJoinUnderExistingUnit(desired, observed, { ...joiner, host, model });
@@ -8802,7 +8801,7 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
 	diff: [],
 }));
 const unprovenMemberFindings = (observed, members) => members.flatMap((member) => {
-	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w)(observed, member);
+	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const { cluster } = observed;
 	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl);
 	if (!adopted || (row && dataOf?.memberId === row.id && dataOf.clusterId === cluster.clusterId))
@@ -9449,21 +9448,21 @@ const withSourcesKept = (asked, observed) => {
 };
 const getsOtherAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
 const networkFindings = (desired, observed) => {
-	const isTheirs = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w)(observed, member));
+	const isTheirs = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w4)(observed, member));
 	const ours = desired.members.filter((member) => !isTheirs(member));
-	const changing = ours.filter((member) => getsOtherAddresses(member, (0,hosts/* hostOf */.w)(observed, member)));
+	const changing = ours.filter((member) => getsOtherAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
 	const about = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
 	const ofHosts = [
 		...unresolvedNameFindings(desired, observed),
-		...about(desired.members.filter(isTheirs), (member) => theirAddressFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
+		...about(desired.members.filter(isTheirs), (member) => theirAddressFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
 		...about(ours, (member) => localListenerFindings(desired, member)),
-		...about(desired.members, (member) => firstStartFindings(desired, member, (0,hosts/* hostOf */.w)(observed, member), isTheirs(member))),
-		...about(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w)(observed, member))),
+		...about(desired.members, (member) => firstStartFindings(desired, member, (0,hosts/* hostOf */.w4)(observed, member), isTheirs(member))),
+		...about(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
 	];
 	if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined)
 		return ofHosts;
 	// New members have a check of their own, which knows who is lost.
-	const moving = changing.filter((member) => (0,hosts/* hostOf */.w)(observed, member).hasMemberData);
+	const moving = changing.filter((member) => (0,hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
@@ -9539,7 +9538,7 @@ const rejectionOf = ({ to, from }) => `its host connects to ${to} from ${from}, 
 const joinSourceFindings = (desired, observed, old, coming) => {
 	const withTls = coming.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
 	const ofOld = (member) => {
-		const host = (0,hosts/* hostOf */.w)(observed, member);
+		const host = (0,hosts/* hostOf */.w4)(observed, member);
 		const names = (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
 		const route = rejectedRoute(observed, member, names, withTls);
 		// In another tool's layout, new members get the settings of the old ones.
@@ -9626,7 +9625,7 @@ const theirAddressFindings = (member, host) => {
 
 const hasOldAddress = (observed, { member, row, up }) => {
 	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row);
-	return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).addresses?.includes(address) === true);
+	return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).addresses?.includes(address) === true);
 };
 const refusalOfMoving = (desired, observed, moved) => {
 	const findings = [
@@ -9661,7 +9660,7 @@ const leavingAtOtherUrlFindings = (desired, observed) => {
 	if (cluster === undefined || desired.prune)
 		return [];
 	const listed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).filter((member) => cluster.members.some((row) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .seemsMeantBy */ .u5)(member, row)) ||
-		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member), cluster));
+		(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .rowOfHost */ .SY)(desired, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member), cluster));
 	return (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)({ ...desired, members: desired.leaving ?? [] }, observed).map(({ member, row }) => ({
 		kind: 'leaving-member-moves',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name),
@@ -9699,7 +9698,7 @@ const atListedAddress = ({ member, row, was }) => {
 		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
 	};
 };
-const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member).files.peerCertificate).includes(address);
+const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
 	? []
 	: moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
@@ -9726,7 +9725,7 @@ const withNewAddresses = (observed, moved) => observed.cluster === undefined || 
 	};
 const refusalOfClonedData = (desired, observed) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('a member would be in two places at once', clonedDataFindings(desired, observed));
 const clonedDataFindings = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
 	const copied = host.service.activeState === 'active' ? undefined : describeClonedData(observed, member, host);
 	const { dataDir, walDir } = desired.layout;
 	if (copied === undefined)
@@ -10013,7 +10012,7 @@ const localPeerFindings = (observed, member, coming) => {
 };
 const stayingMemberFindings = (desired, observed, member) => {
 	const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name);
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
 	const { activeState } = host.service;
 	const answers = observed.cluster?.statuses?.some((status) => status.member === member.name) ?? true;
 	const foreignData = (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)(about, (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_11__/* .foreignDataFindings */ .jJ)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), member, host, observed.cluster));
@@ -10032,7 +10031,7 @@ const stayingMemberFindings = (desired, observed, member) => {
 	];
 };
 const trustFindings = (desired, observed, member, remedy) => {
-	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member);
+	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
 	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
@@ -10111,12 +10110,12 @@ const planMembers = (asked, observed, change, now) => {
 	const warnings = [
 		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .membershipWarnings */ .iG)(observed, change),
 		...staying
-			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member))
+			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
 			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .keepsOtherLayout */ .H)(desired, host))),
 	];
 	const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
 		member: name,
-		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, { name }),
+		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, { name }),
 		leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
 	}));
 	const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(leaders));
@@ -10140,7 +10139,7 @@ const planMembers = (asked, observed, change, now) => {
 			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
 			quorum: description.quorum,
 			notes: [
-				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
+				...joining.flatMap(({ member }) => (0,_checks_space_js__WEBPACK_IMPORTED_MODULE_13__/* .storageNotes */ .TA)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member), (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member))),
 				...leaving.flatMap(({ member, up, reached }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(up && !reached, `${member.name} is running, but is not in hosts: its etcd will exit, and its service and data stay on that host (to clean up, add the host with leave, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl disable --now ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).serviceName}`} there)`)),
 			],
 		},
@@ -10158,7 +10157,7 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member);
+	const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
 	// The replaced member is stopped by then.
 	const host = replaces ? { ...seen, process: undefined } : seen;
 	if (setup) {
@@ -10186,7 +10185,7 @@ const versionForNewMembers = (asked, observed, { joining }, runs) => {
 	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(release.version) === minor && !isAssumed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .isDowngradeEnabled */ .tc)(observed);
 	const patches = joining
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
-		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w)(observed, member)))
+		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
 		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runs));
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({
 		from: [runs, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
@@ -10255,7 +10254,7 @@ const targetForNewMembers = (asked, version, oldHosts, now) => {
 
 
 const hostRole = (desired, observed, cluster, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
 	if (host.hasMemberData)
 		return roleOfHostWithData(host, cluster, member, listed);
@@ -10359,7 +10358,7 @@ const membershipChange = (desired, observed) => {
 	};
 };
 const wrongHostFindings = (observed, cluster, member) => {
-	const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
+	const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
 	if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
 		return [];
@@ -10381,7 +10380,7 @@ const removalByLeave = (observed, cluster, member) => {
 	if (row !== undefined) {
 		return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
 	}
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	const { hasMemberData, dataOf, service } = host;
 	const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
 	if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
@@ -10462,7 +10461,7 @@ const withoutRepeats = (numbers) => numbers.filter((number, index) => number !==
 const mustRestartFirst = (current, observed, change, moving) => {
 	const among = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
 	const staying = among(change.staying);
-	const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member).service.activeState !== 'active' ||
+	const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member).service.activeState !== 'active' ||
 		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
 		moving.some((entry) => entry.member.name === member.name);
 	if (among(change.joining.map(({ member }) => member)).length > 0)
@@ -10569,7 +10568,7 @@ const FINISH_FIRST = 'some members have the new service-name already: first fini
 const layoutRemedies = (desired, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
-	const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w)(observed, member).adopted?.layout.serviceName);
+	const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w4)(observed, member).adopted?.layout.serviceName);
 	if (serving.every(isRenamed) || !serving.some(isRenamed)) {
 		const areTheirs = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
 		const next = 'first deploy with the earlier ones, then change them in another run';
@@ -10662,7 +10661,7 @@ const membershipObstacles = (desired, member, observed, remedies) => {
 	const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
 	const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(cluster_member/* isPlainUrl */.Aj));
 	const advice = { set: { layout: '' } };
-	const host = (0,hosts/* hostOf */.w)(observed, member);
+	const host = (0,hosts/* hostOf */.w4)(observed, member);
 	// A port with plain HTTP gets a CA from `tls`.
 	if ((0,adopted/* isAdopted */.YP)(host) && (isPlain ? (0,tls/* servesWithAutoTls */.d1)((0,added_tls/* startFlagsOf */.VP)(host)) : lacksCaFile(host))) {
 		const problem = "uses no CA for its clients or its peers, and this action's layout needs one for both";
@@ -11168,12 +11167,12 @@ const stoppedMembersToMove = (desired, observed) => {
 	if (desired.etcd.clusterState === 'new')
 		return [];
 	const { holders, quorum } = standing;
-	const runs = holders.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, { name: entry.member }).process !== undefined);
+	const runs = holders.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, { name: entry.member }).process !== undefined);
 	if (runs.length + 1 < quorum)
 		return [];
 	return desired.members.flatMap((member) => {
 		const offlineData = holders.find((entry) => entry.member === member.name);
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
 		const settings = host.process === undefined && !host.adopted ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host) : undefined;
 		if (offlineData === undefined || settings === undefined || (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .isAtAddressesOf */ .z1)(settings, member))
 			return [];
@@ -11189,7 +11188,7 @@ const planStartElsewhere = (asked, observed, now) => {
 	if (first === undefined)
 		return undefined;
 	const { member } = first;
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member));
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member));
 	if (version === '')
 		return undefined;
 	const desired = { ...asked, release: { ...asked.release, version } };
@@ -11417,7 +11416,7 @@ const decideStart = (desired, observed, now) => {
 		? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
 		: decideStartWithoutQuorum(desired, observed, standing, now);
 };
-const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
+const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
 const hasNoProcess = ({ process }) => process === undefined;
 const quorumShortfall = (desired, observed, now) => {
 	const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
@@ -11427,7 +11426,7 @@ const quorumShortfall = (desired, observed, now) => {
 	return { quorum: standing.quorum, waiting: waiting.length };
 };
 const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
-	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member) }))
+	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member) }))
 	.filter(({ member, host }) => {
 	const offlineData = holders.find((entry) => entry.member === member.name);
 	// The newest data is always among the holders, even if it records that its member was removed.
@@ -11488,7 +11487,7 @@ const decideStartWithoutRoll = (desired, observed, now) => {
 		return undefined;
 	const isBlocked = blocksRestarts(desired, observed);
 	const stopped = desired.members.filter((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
 		const isVoter = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .listedAt */ .PL)(cluster, member.peerUrl)?.isLearner === false;
 		return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
 			isVoter &&
@@ -11507,7 +11506,7 @@ const startableMembers = (desired, observed, members, now) => {
 	if (observed.cluster === undefined || isSuspect || (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationFindings */ .NJ)(observed).length > 0)
 		return [];
 	return members.filter((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member);
 		return (hasNoProcess(host) &&
 			!(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now) &&
 			(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster).length === 0 &&
@@ -11818,7 +11817,7 @@ const comebackFindings = (asked, observed, name, now) => {
 	const member = asked.members.find((one) => one.name === name);
 	const [desired, host, facts] = [
 		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member),
-		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member),
+		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member),
 		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name),
 	];
 	const planned = { desired, observed, host, works: new Set(['start']) };
@@ -11877,7 +11876,7 @@ const programFindings = (observed, host) => {
 	});
 };
 const unusableTlsFindings = (host, hosts, now) => {
-	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U)(host);
+	const peerCa = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(host);
 	const distrusted = hosts.filter(({ files: { peerCertificate } }) => peerCertificate && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .isTrustedBy */ .Z8)(peerCertificate.text, peerCa));
 	// Another tool's member may have no CA file for peers.
 	const checksPeers = !host.adopted || peerCa !== '';
@@ -12076,7 +12075,7 @@ const layoutOfRestore = (desired, observed, host) => {
 	return { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, model), serviceUser };
 };
 const cancelPreflightFindings = (desired, observed, name) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, { name });
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, { name });
 	const layout = layoutOfRestore(desired, observed, host) ?? desired.layout;
 	// sh/lib/restore.sh does not switch to a user that a blank host does not have yet.
 	if (!host.userExists && !host.service.unit)
@@ -12216,11 +12215,11 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 		const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name);
 		const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
 		// A name needs more: a host that leaves may have had it. Such a host is restoring without new data.
-		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, member);
+		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
 		const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
 		return isListedThere || (member.name === name && confirmsName);
 	});
-	return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, found) };
+	return { name, peerUrl, host: found && (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, found) };
 });
 
 
@@ -13600,7 +13599,7 @@ const tlsObstacles = (member, host, now) => {
 
 
 const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : members)
-	.map((member) => (0,hosts/* hostOf */.w)(observed, member))
+	.map((member) => (0,hosts/* hostOf */.w4)(observed, member))
 	.filter(adopted/* isAdopted */.YP)
 	.filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
 const openTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* startFlagsOf */.VP)(host), step)));
@@ -14726,7 +14725,7 @@ const withDependentEffects = (plan, hosts) => {
 
 
 const flagsDroppedFrom = (asked, observed, member) => {
-	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w)(observed, member)];
+	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)];
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? [];
 	const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .keepsOtherLayout */ .H)(desired, host);
 	if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
@@ -15210,4 +15209,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '86fd0666bd6196cedcb70cc206b3b3cf450c2ab56427bde7edd96cd5e1afdabf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');

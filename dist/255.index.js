@@ -223,7 +223,8 @@ const isMissingLinkExcused = (from, to, up, want) => {
 		return true;
 	return (own !== undefined || other === 'all') && isLinked(to, from, want);
 };
-const pendingLinkRepair = ({ name: of }, { members, done }) => done.includes(of) ? undefined : members.find(({ name }) => name === of)?.mendsLinks;
+const pendingLinkRepair = ({ name: of }, { members, done }) => done.includes(of) ? undefined : linksRepairedBy(members.find(({ name }) => name === of));
+const linksRepairedBy = (member) => member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined);
 const someoneReachesQuorum = (up, want) => {
 	const voters = voterNames(want);
 	return up.some((one) => {
@@ -449,7 +450,7 @@ const nextMember = (view, task, done, sick) => {
 		.map(({ name }) => name);
 	if (waiting.length === 0)
 		return { kind: 'finished' };
-	const repairsLinks = (candidate) => task.members.some(({ name, mendsLinks }) => name === candidate && mendsLinks !== undefined);
+	const repairsLinks = (candidate) => linksRepairedBy(task.members.find(({ name }) => name === candidate)) !== undefined;
 	if (sick.length > 0) {
 		const repairable = sick.find(({ member }) => waiting.includes(member) && (sick.length === 1 ? hostResponds : isDown)(view, member));
 		if (repairable)
@@ -583,6 +584,10 @@ const memberRequirements = ({ task, ids }, member) => ({
 	version: task.members.find(({ name }) => name === member)?.version,
 });
 const judgeAllExcept = (work, except) => (view, index) => work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index });
+const judgeBeforeChange = (work, member, sick) => {
+	const isRepair = work.task.members.some(({ name, wasDown }) => name === member && wasDown);
+	return judgeAllExcept(work, isRepair ? [member, ...sick] : sick);
+};
 const steadyMemberCheck = (work, want, sick = []) => {
 	let process = sick.includes(want.name) ? undefined : want.process;
 	return (view, index) => {
@@ -1984,7 +1989,7 @@ const requireEarlierDependents = async (work, member) => {
 const gateBefore = async (work, { member, sick }) => {
 	enterPhase(work, member, 'gate');
 	const wait = { until: work.driver.now() + work.policy.timeoutMs, ...hostsToQuery(work) };
-	const { verdict, view, cancelled } = await waitFor(work, judgeAllExcept(work, sick), wait);
+	const { verdict, view, cancelled } = await waitFor(work, judgeBeforeChange(work, member, sick), wait);
 	if (cancelled)
 		throw cancelledBefore(work, `${member} was touched`);
 	if (verdict.ok && view)
@@ -2400,7 +2405,7 @@ var risks = __webpack_require__(49689);
 const hasUnconfirmedPeerTls = ({ hosts }, name) => hosts.some(({ member, unconfirmed, adopted }) => member === name && unconfirmed && (0,drop_in_text/* readDropIn */.zO)(adopted?.override.unitText ?? '').tls?.step === 'peers');
 const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === true;
 const versionAfter = ({ desired: { release }, observed, plan }, member) => release.kept || isHeldBack(plan, member.name)
-	? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w)(observed, member), observed.cluster)
+	? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w4)(observed, member), observed.cluster)
 	: release.version;
 const listedOutside = (members, { cluster }) => (cluster?.members ?? [])
 	.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
@@ -2427,6 +2432,7 @@ const rollTask = ({ desired, observed, plan }) => {
 			...addressChange(member),
 			name: member.name,
 			votes: isVoter(observed, member),
+			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
 			mendsLinks: (0,links/* linksMendedBy */.cQ)(desired, observed, member),
 			version: versionAfter({ desired, observed, plan }, member),
 			quotaBytes: (0,flags/* databaseQuota */.Sg)(desired, member.name),
@@ -2469,6 +2475,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 			// Any version will do: the process must only stay the same, and a roll may have upgraded it.
 			version: '',
 			roll: renewal !== undefined,
+			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
 			cutOff: renewal?.cutOff ?? false,
 			unconfirmed: hasUnconfirmedChangeOn(observed, name),
 			...outdatedListField(observed, name),
@@ -2510,7 +2517,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				name: member.name,
 				...how,
 				votes: act !== 'join' && isVoter(observed, member),
-				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w)(observed, member), version) : kept,
+				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : kept,
 				roll: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(act === 'join' ? {} : outdatedListField(observed, member.name)),
@@ -2523,7 +2530,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 	};
 };
 const processField = (observed, name) => {
-	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w)(observed, { name }).service;
+	const { mainPid: pid, restarts } = (0,state_hosts/* hostOf */.w4)(observed, { name }).service;
 	return { processAtPlan: { pid, restarts } };
 };
 const outdatedListField = (observed, name) => (0,outdated_list/* membersWithOutdatedList */.Y)(observed).some(({ member }) => member === name) ? { isOld: true } : {};
@@ -3054,7 +3061,7 @@ const prepareHosts = async (items, context) => {
 				await (0,files/* ensureDirectories */.m5)(site);
 			// A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
 			// release.
-			const isMissing = has(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w)(observed, member).binDir?.exists === false;
+			const isMissing = has(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w4)(observed, member).binDir?.exists === false;
 			release = await sendRelease(context, host, isMissing);
 		});
 		const places = has(host, 'place-certificates');
@@ -3100,7 +3107,7 @@ const PREPARATIONS = {
 			say(`${member.name}: the files of its failed start are kept in ${path}`);
 	},
 	'remove-old-unit': async ({ observed, say }, { member, site }) => {
-		for (const unit of (0,retired_units/* replacedUnits */.M)(site.layout, member, (0,state_hosts/* hostOf */.w)(observed, member))) {
+		for (const unit of (0,retired_units/* replacedUnits */.M)(site.layout, member, (0,state_hosts/* hostOf */.w4)(observed, member))) {
 			const hidden = await (0,files/* removeRetiredUnit */.g7)(site, unit);
 			say(`${member.name}: ${hidden ? `kept ${unit}, because it hides ${hidden}` : `removed ${unit}`}`);
 		}
@@ -3309,7 +3316,7 @@ const startStoppedMembers = async (items, context) => {
 	// They start with the units that they have, whatever ports the inputs ask for.
 	const starting = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => ({
 		...host,
-		member: (0,settings_settings/* atAddressIn */.nK)((0,settings_settings/* unitSettings */.Ys)((0,state_hosts/* hostOf */.w)(observed, host.member)), host.member),
+		member: (0,settings_settings/* atAddressIn */.nK)((0,settings_settings/* unitSettings */.Ys)((0,state_hosts/* hostOf */.w4)(observed, host.member)), host.member),
 	}));
 	say(`starting ${(0,apply_context/* namesOfHosts */.Z2)(starting)}`);
 	const refused = new Map();
@@ -3368,13 +3375,13 @@ const readStartState = async (host, refused) => {
 const hasEnded = ({ activeState, subState }) => activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart');
 const servingHosts = async ({ observed, hosts: all }, hosts) => {
 	const serve = await Promise.all(hosts.map(async ({ member, site }) => {
-		const { binaries, adopted } = (0,state_hosts/* hostOf */.w)(observed, member);
+		const { binaries, adopted } = (0,state_hosts/* hostOf */.w4)(observed, member);
 		// Our unit is active only with a quorum, and the next step installs the tool.
 		if (!binaries.etcdctl && !adopted)
 			return true;
 		const asker = binaries.etcdctl
 			? site
-			: (all.find((host) => (0,state_hosts/* hostOf */.w)(observed, host.member).binaries.etcdctl)?.site ?? site);
+			: (all.find((host) => (0,state_hosts/* hostOf */.w4)(observed, host.member).binaries.etcdctl)?.site ?? site);
 		const access = { endpoint: member.clientUrl, commandTimeoutMs: start_ANSWER_MS };
 		const answer = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(asker), access }, ask/* HEALTH */.Pg);
 		return answer.ok && readSucceeded(answer.value);
@@ -3419,7 +3426,7 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
 
 const cancelRestore = async (items, context) => {
 	const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
-		const observed = (0,state_hosts/* hostOf */.w)(context.observed, host.member);
+		const observed = (0,state_hosts/* hostOf */.w4)(context.observed, host.member);
 		const former = observed.unfinishedRestore ?? { suffix: '', wasRunning: false };
 		return {
 			...host,
@@ -3599,7 +3606,7 @@ const nextRenewal = (view, task, done, sick) => {
 	if (repair)
 		return { kind: 'next', member: repair.name };
 	const leader = findLeader(view)?.name;
-	const next = waiting.find(({ name }) => name !== leader) ?? waiting[0];
+	const next = waiting.find(({ wasDown }) => wasDown) ?? waiting.find(({ name }) => name !== leader) ?? waiting[0];
 	return { kind: 'next', member: next.name };
 };
 const VERIFY_MS = 10_000;
@@ -3627,7 +3634,9 @@ const wasCutOff = ({ task }, member) => task.members.some(({ name, cutOff }) => 
 const gateBeforeRenewal = async (work, { member, sick }) => {
 	enterPhase(work, member, 'gate');
 	const until = work.driver.now() + work.policy.timeoutMs;
-	const judge = wasCutOff(work, member) ? () => ({ ok: true }) : judgeAllExcept(work, sick);
+	const judge = wasCutOff(work, member)
+		? () => ({ ok: true })
+		: judgeBeforeChange(work, member, sick);
 	const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] });
 	if (cancelled)
 		throw cancelledBefore(work, `${member} was touched`);
@@ -4217,7 +4226,7 @@ var certificates = __webpack_require__(39175);
 
 
 
-const issueAdoptedPairs = ({ desired, observed, materials, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
+const issueAdoptedPairs = ({ desired, observed, materials, startedAt }, member) => Promise.all((0,certificates/* adoptedRenewal */.Y)(desired, (0,state_hosts/* hostOf */.w4)(observed, member), observed.hosts, startedAt).pairs.map(async ({ role, key, certificate, request }) => ({
 	role,
 	keyPath: key.path,
 	certificatePath: certificate.path,
@@ -4632,7 +4641,7 @@ const membersToAsk = (context, items) => items.map(({ member: name }) => {
 const hostOfMemberNamed = ({ hosts }, name) => hosts.find(({ member }) => member.name === name);
 const cleanupSiteOf = (context, name) => context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site;
 const withDataInUse = ({ observed }, site) => {
-	const current = site.discovery ? undefined : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
+	const current = site.discovery ? undefined : (0,current_member/* currentMemberOn */.Pv)((0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
 	const dataDir = current?.holdsData ? current.dataDir : undefined;
 	return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
 };
@@ -4853,7 +4862,7 @@ const prepareNewLayout = async (items, context) => {
 };
 const stageNewLayout = async ({ desired, observed }, { member, site, unit }) => {
 	const [{ layout }, { release }] = [site, desired];
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,adopted/* isAdopted */.YP)(host))
 		throw new Error(`${member.name} has no layout to leave`);
 	const flags = ((0,parse_unit/* parseExecStart */.z2)(unit().settled) ?? []).slice(1);
@@ -6571,7 +6580,7 @@ const retireRemovedMembers = async (items, context) => {
 };
 const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
-	const seen = (0,state_hosts/* hostOf */.w)(observed, host.member);
+	const seen = (0,state_hosts/* hostOf */.w4)(observed, host.member);
 	// A member that leaves is not moved with the others.
 	const layout = !seen.adopted && (0,current_member/* holdsDataOfUnit */.g8)(seen) ? (0,evidence/* layoutInUnit */.CR)(desired, seen) : host.site.layout;
 	const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
@@ -6859,7 +6868,7 @@ const relocateMemberData = async (context, host, moves) => {
 };
 const settleLeftovers = async (items, context) => {
 	const { observed, say, live } = context;
-	const moving = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w)(observed, host.member).moving);
+	const moving = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).moving);
 	if (moving.length === 0)
 		return revertLeftovers(items, context);
 	for (const { host } of moving) {
@@ -7260,7 +7269,7 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 		return false;
 	const findings = [
 		...(0,start_obstacles/* comebackFindings */.K)(desired, observed, member, new Date()),
-		...(0,neighbours/* strandedServiceFindings */.J4)(desired, (0,state_hosts/* hostOf */.w)(observed, { name: member }), facts),
+		...(0,neighbours/* strandedServiceFindings */.J4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
 	];
 	const further = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
 		.map(({ shown }) => shown)
@@ -7392,7 +7401,7 @@ const settingOn = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(hos
 const hasOnlyStaleUnit = ({ layout }, host) => (0,evidence/* hasRetiredUnit */.YC)(host) &&
 	(settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== (0,cluster_places/* walFolder */.F9)(layout));
 const planRestoredHost = ({ desired, observed }, member, now) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const present = host.service.unit?.text ?? '';
 	const kept = { member, host, unit: present, quota: (0,settings_quota/* quotaFor */.Sv)(settingOn(host, settings_quota/* QUOTA_FLAG */.EM)) };
 	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
@@ -7463,7 +7472,7 @@ const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap(
 	]);
 });
 const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	// A host that leaves starts nothing, and only its data is set aside.
 	if (!desired.members.includes(member) && !host.hasMemberData)
 		return [];
@@ -7481,7 +7490,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 		...(0,checks/* checkHost */.RC)({
 			desired: (0,cluster_desired/* desiredFor */.ER)(desired, member),
 			observed,
-			host: (0,state_hosts/* hostOf */.w)(observed, member),
+			host: (0,state_hosts/* hostOf */.w4)(observed, member),
 			works: new Set(['restore']),
 		}),
 		...restoreSpaceFindings(situation, member, snapshot),
@@ -7495,7 +7504,7 @@ const restoreHostFindings = (situation, snapshot, now) => {
 	];
 };
 const restoreFolderFindings = ({ desired, observed, traces }, member) => {
-	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
+	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
 	const { fixed = [], closed = [] } = traces.find((trace) => trace.member === member.name) ?? {};
 	const { serviceUser, adopted } = layout;
 	const settings = adopted ? undefined : (0,settings_settings/* unitSettings */.Ys)(host);
@@ -7540,7 +7549,7 @@ const haveSameDirectories = (hosts) => {
 };
 const ownLayoutRestoreFindings = (situation, member, now) => {
 	const { desired, observed } = situation;
-	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w)(observed, member);
+	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	const begun = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
 	const ofNew = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles: begun });
 	const ofKept = keptUnitFindings(situation, planRestoredHost(situation, member, now));
@@ -7555,7 +7564,7 @@ const ownLayoutRestoreFindings = (situation, member, now) => {
 	});
 };
 const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (host.adopted === undefined) {
 		return [
 			{
@@ -7592,7 +7601,7 @@ const remedyForOtherRelease = ({ hosts }, wanted) => {
 		};
 };
 const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
-	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w)(observed, member)];
+	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
 	const { dataDir, walDir, stateDir } = host;
 	const left = traces.find((trace) => trace.member === member.name)?.leftBytes ?? 0;
 	const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
@@ -7953,7 +7962,7 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 	const { desired, materials } = context;
 	const { site, member } = host;
 	const { layout } = site;
-	const { userExists, account } = (0,state_hosts/* hostOf */.w)(context.observed, member);
+	const { userExists, account } = (0,state_hosts/* hostOf */.w4)(context.observed, member);
 	if (!userExists || account?.isUnfinished)
 		await (0,files/* ensureUser */.yw)(site, layout.serviceUser);
 	await (0,files/* ensureDirectories */.m5)(site);
@@ -8017,7 +8026,7 @@ const stopOldMembers = async (items, context) => {
 	for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
 		await awaitOnEachHost(context, group, (host) => {
 			// An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
-			const isBehind = settingOn((0,state_hosts/* hostOf */.w)(context.observed, host.member), 'backend-batch-interval');
+			const isBehind = settingOn((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
 			return (0,restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
 		});
 };
@@ -8032,7 +8041,7 @@ const setAllOldDataAside = async (items, context) => {
 		const status = (0,replies/* toAnswer */.Gl)({ code: 0, stdout, stderr: '' }, storage_data/* parseSnapshotStatus */.C7);
 		const revision = status.ok ? status.value.revision : undefined;
 		work.record = { ...work.record, oldRevision: (0,restore_record/* highestKnownRevision */.XM)([work.record.oldRevision, revision]) };
-		if (status.ok || (0,state_hosts/* hostOf */.w)(context.observed, member).hasMemberData)
+		if (status.ok || (0,state_hosts/* hostOf */.w4)(context.observed, member).hasMemberData)
 			context.say(`${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`);
 	});
 	if ((0,restore_record/* revisionBump */.wv)(work.record) !== built)
@@ -8045,7 +8054,7 @@ const runRestoreTrial = async (items, context) => {
 		throw new Error('the new data was not built');
 	const members = await Promise.all((0,apply_context/* hostsOfItems */.hP)(context, items).map(async (host) => ({
 		...host,
-		observed: (0,state_hosts/* hostOf */.w)(observed, host.member),
+		observed: (0,state_hosts/* hostOf */.w4)(observed, host.member),
 		programs: await restoreProgramsOn(context, host),
 	})));
 	await verifyRestoredMembers({
@@ -8097,7 +8106,7 @@ const waitAndReportDowntime = async (context, hosts) => {
 		return;
 	// Another tool's unit may be active before its member serves. If it still does not, the verdict says so.
 	const first = hosts[0];
-	const unit = (0,parse_unit/* parseUnit */.E8)((0,state_hosts/* hostOf */.w)(context.observed, first.member).service.unit?.text ?? '');
+	const unit = (0,parse_unit/* parseUnit */.E8)((0,state_hosts/* hostOf */.w4)(context.observed, first.member).service.unit?.text ?? '');
 	const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify';
 	if (first.site.layout.adopted && !notifies) {
 		const serves = async () => (await servingHosts(context, [first])).length > 0;
@@ -8156,7 +8165,7 @@ var added_tls = __webpack_require__(38451);
 
 
 const adoptedFactsOf = ({ observed }, { member }) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,adopted/* isAdopted */.YP)(host))
 		throw new Error(`${member.name} has this action's layout`);
 	return host;
@@ -11483,13 +11492,13 @@ const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kerne
 const withBootFacts = async (operation, { run, sites, observed }) => {
 	const own = await ownBootId();
 	const boots = sites.map(async (site) => {
-		const paths = (0,start_obstacles/* pathsToStart */.u)(run.inputs.desired, (0,state_hosts/* hostOf */.w)(observed, { name: site.member }));
+		const paths = (0,start_obstacles/* pathsToStart */.u)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
 		const facts = await readBootFacts(site, operation, paths);
 		return facts.bootId === own ? { ...facts, runsAction: true } : facts;
 	});
 	return { ...observed, boots: await Promise.all(boots) };
 };
-const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w)(observed, { name: session.member }))
+const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w4)(observed, { name: session.member }))
 	.map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
 	.filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
 const restartOrReboot = (operation) => (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
@@ -11819,7 +11828,7 @@ const programsToOpen = ({ release }, observed, member, snapshot) => {
 	const runs = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
 	const isRefused = (0,cluster_version/* compareMinors */.I2)(runs, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runs) > 0;
 	const version = [release.version, snapshot.release, upgrade_rules/* BEST_PATCH */.Gd[snapshot.minor] ?? ''].find((candidate) => (0,cluster_version/* minorOf */.Hs)(candidate) === snapshot.minor);
-	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w)(observed, { name: member }).machine, version } : 'installed';
+	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w4)(observed, { name: member }).machine, version } : 'installed';
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/scratch.ts
@@ -12229,7 +12238,7 @@ const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 const installedRelease = ({ desired, observed }, snapshot) => {
 	// A destroy removes the unit, but leaves the release on which the old data ran.
 	const hasRun = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
-	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w)(observed, member));
+	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
 		const version = binaries.etcd?.version;
 		return version && (service.unit !== undefined || hasRun(version)) ? version : [];
@@ -12361,7 +12370,7 @@ const accessWarnings = (old, snapshot) => {
 	];
 };
 const mayKnowCertificate = ({ desired, observed }, users) => desired.members.some((member) => {
-	const host = (0,state_hosts/* hostOf */.w)(observed, member);
+	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
 		return false;
 	// In the action's own layout, the restore replaces a certificate that has another subject.
@@ -12434,7 +12443,7 @@ const leaseWarnings = (clients, { leases }) => [
 const isOnHosts = ({ desired, observed }, row) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl)) ||
 	observed.hosts.some(({ dataOf }) => dataOf?.memberId === row.id);
 const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-	const { hasMemberData, service, destroyed, addresses = [] } = (0,state_hosts/* hostOf */.w)(observed, member);
+	const { hasMemberData, service, destroyed, addresses = [] } = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (hasMemberData)
 		return [];
 	const { name, settings } = (0,read_unit/* inputsFromUnit */.Ae)(service.unit?.text ?? destroyed?.unitText ?? '');
@@ -12701,7 +12710,7 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 	const record = (0,old_cluster/* restoreRecordOn */.xE)(situation, name);
 	if (record && ((0,restore_record/* isRestoreUnfinished */.sz)(record) || record.token === token))
 		return { suffix: record.suffix, wasRunning: record.wasRunning };
-	const { dataOf, service } = (0,state_hosts/* hostOf */.w)(situation.observed, { name });
+	const { dataOf, service } = (0,state_hosts/* hostOf */.w4)(situation.observed, { name });
 	return {
 		suffix: `removed-${dataOf?.memberId ?? 'unknown'}-${(0,format/* fileTimestamp */.NQ)(now)}`,
 		wasRunning: ['active', 'activating'].includes(service.activeState),
@@ -12879,10 +12888,10 @@ const readClientsAndKeyLoss = async (situation, scratch) => {
 	return { ...compared, clients: { ...counter.result(), ...fault } };
 };
 const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) => {
-	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w)(observed, one).service.activeState === 'active');
+	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w4)(observed, one).service.activeState === 'active');
 	if (member === undefined)
 		return { loss: [] };
-	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w)(observed, member));
+	const { clientUrl } = (0,settings_settings/* atCurrentAddress */.D2)(member, (0,state_hosts/* hostOf */.w4)(observed, member));
 	const loss = await countRestoreLoss(scratch, sites[desired.members.indexOf(member)], { endpoint: clientUrl }, counter.add);
 	if (!loss.ok)
 		return { loss: [`its keys could not be compared with those of the cluster: ${loss.reason}`] };
@@ -12991,7 +13000,7 @@ const readRestoreSituation = async (observe, settings) => {
 	};
 };
 const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
-	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w)(observed, { name: site.member });
+	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, { name: site.member });
 	const [traces, since, destroyedRevision, access] = await Promise.all([
 		(0,restore/* readRestoreTraces */.Zb)(site),
 		restored &&
@@ -13166,4 +13175,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '86fd0666bd6196cedcb70cc206b3b3cf450c2ab56427bde7edd96cd5e1afdabf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');

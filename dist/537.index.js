@@ -306,7 +306,7 @@ const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
 const checkReleases = async (run, plan, { observed, next, state }) => {
 	const archivesIn = (stages) => stages
 		.flatMap((stage) => (stage.kind === 'fetch' ? stage.items : []))
-		.map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w)(observed, { name: member }).machine }));
+		.map(({ member, version }) => ({ version, machine: (0,hosts/* hostOf */.w4)(observed, { name: member }).machine }));
 	const fetched = archivesIn(next);
 	const archives = archivesIn((0,plan_plan/* allStages */.Dk)(plan)).filter(({ version, machine }) => !fetched.some((other) => other.version === version && other.machine === machine));
 	if (archives.length === 0)
@@ -604,7 +604,7 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 	const seen = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
 		name: member.name,
 		...(await (tls === 'only'
-			? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w)(observed, member)))
+			? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w4)(observed, member)))
 			: seeTlsServed(site, member))),
 	})));
 	const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`));
@@ -797,4 +797,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '86fd0666bd6196cedcb70cc206b3b3cf450c2ab56427bde7edd96cd5e1afdabf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');

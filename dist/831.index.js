@@ -24286,7 +24286,7 @@ const casInUse = (host) => {
 		[
 			'peer',
 			files.peerCertificate,
-			(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U)(host),
+			(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(host),
 			(adopted?.layout.adopted?.files.peerCa ?? files.ca)?.path,
 		],
 	];
@@ -24530,7 +24530,7 @@ const preferringIntactData = (sources) => {
 
 
 const pendingEdits = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
 	if (host.process === undefined || host.unconfirmed)
 		return [];
 	if ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP)(host))
@@ -24604,7 +24604,7 @@ const editedSettings = (desired, host) => {
 	return start?.replaced ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .resolveSettings */ .Mo)({ ...start, argv: start.replaced.argv }) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .unitSettings */ .Ys)(host);
 };
 const refusedEditFindings = (desired, observed, member, facts) => {
-	const [host, edits] = [(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w)(observed, member), pendingEdits(desired, observed, member)];
+	const [host, edits] = [(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member), pendingEdits(desired, observed, member)];
 	const { version = '', dbSize = 0 } = observed.cluster?.statuses?.find((status) => status.member === member.name) ?? {};
 	const installed = host.binaries.etcd?.version || version;
 	const rejected = (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_7__/* .rejectedSettings */ .gu)({
@@ -24850,7 +24850,7 @@ const splitSetting = (setting) => {
 const PROXY_SETTINGS = [..._etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .PROXY_VARIABLES */ .bD, 'NO_PROXY', 'no_proxy'];
 const environmentRemarks = (desired, observed) => {
 	const members = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
 		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []);
 		const now = runningVariables(host);
 		return { member: member.name, now, next, used: now ?? next };
@@ -26754,7 +26754,7 @@ const versionsAfter = (before, stage, { target, rollout }, observed) => {
 	if (kind === 'force')
 		return new Map([...before].filter(([name]) => names.includes(name)));
 	if (kind === 'join')
-		return setting(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w)(observed, { name }), version));
+		return setting(names, (name) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .versionAtJoin */ .er)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, { name }), version));
 	if (kind === 'roll' && version !== '' && !kept)
 		return setting(names.filter((name) => !rollout?.remaining.includes(name)), () => version);
 	return STARTS.includes(kind) ? before : undefined;
@@ -28392,7 +28392,7 @@ const pendingRelease = ({ cluster }, { member, binaries }) => {
 	return from && to && from !== to ? { from, to } : undefined;
 };
 const hasNewerFiles = (desired, observed, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
 	return ((0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .pendingEdits */ .t)(desired, observed, member).length > 0 ||
 		pendingRelease(observed, host) !== undefined ||
 		host.service.needsReload ||
@@ -28402,7 +28402,7 @@ const turnOf = (desired, observed, member) => {
 	const { reboot, roll } = desired;
 	const facts = bootFactsOf(observed, member.name);
 	const { need } = facts;
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
 	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_2__/* .hostsToRevive */ .Ml)(desired, observed).includes(host))
 		return { turn: 'first', reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFrozen */ .Gb)(host) };
 	// After a restart that failed, people correct the files of all members, also of those that were done.
@@ -28935,8 +28935,9 @@ const estimateDefragGain = ({ unusedShare, unusedBytes }, { member, isLeader, db
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   U: function() { return /* binding */ peerCaOn; },
-/* harmony export */   w: function() { return /* binding */ hostOf; }
+/* harmony export */   Rd: function() { return /* binding */ isMemberDown; },
+/* harmony export */   U$: function() { return /* binding */ peerCaOn; },
+/* harmony export */   w4: function() { return /* binding */ hostOf; }
 /* harmony export */ });
 const hostOf = ({ hosts }, { name }) => {
 	const host = hosts.find(({ member }) => member === name);
@@ -28944,6 +28945,9 @@ const hostOf = ({ hosts }, { name }) => {
 		throw new Error(`host of ${name} was not observed`);
 	return host;
 };
+const isMemberDown = (observed, { name }) => hostOf(observed, { name }).service.activeState !== 'active' ||
+	observed.cluster === undefined ||
+	observed.cluster.statuses?.some(({ member }) => member === name) === false;
 const peerCaOn = ({ adopted, files }) => adopted?.peerCaPem ?? files.ca?.text ?? '';
 
 
@@ -29390,7 +29394,7 @@ const effectiveFlags = (host) => host.environment?.process
 	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceSettings */ .xw)(host)?.known ?? [])
 	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.known ?? []);
 const authConfigsOf = (desired, observed) => desired.members.map((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
 	const { adopted, files } = host;
 	const isTheirs = adopted !== undefined || host.runBy !== undefined;
 	const flags = isTheirs ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(desired, member), member);
@@ -29563,7 +29567,7 @@ const describeRisk = (flag, isAsked = false) => {
 	return rule && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .clauseWithFix */ .T2)(rule);
 };
 const otherEtcdNotes = (desired, observed) => desired.members.flatMap((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
 	const others = [
 		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .runningOtherEtcds */ .T1)(desired, member, host).filter((other) => !(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .conflictsWithMember */ ._r)(other)),
 		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .dormantOthers */ .n$)(desired, member, host),
@@ -35213,7 +35217,7 @@ const overSessions = (sites, sessions) => sites.map((site, index) => {
 });
 const sitesForStep = (sites, { target, stages, observed }) => sites.map((site) => {
 	const { member: name } = site;
-	const { unconfirmed, binaries, files } = (0,_plan_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w)(observed, { name }).destination ?? {};
+	const { unconfirmed, binaries, files } = (0,_plan_state_hosts_js__WEBPACK_IMPORTED_MODULE_6__/* .hostOf */ .w4)(observed, { name }).destination ?? {};
 	const wasInterrupted = unconfirmed && binaries?.etcdctl && files?.serverKey;
 	if (wasInterrupted || (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersInNewLayout */ .XL)(stages).includes(name))
 		return makeSite(site, target);
@@ -41509,4 +41513,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '86fd0666bd6196cedcb70cc206b3b3cf450c2ab56427bde7edd96cd5e1afdabf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -995,4 +995,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '86fd0666bd6196cedcb70cc206b3b3cf450c2ab56427bde7edd96cd5e1afdabf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { leftoversTask, memberTask, renewalTask, rollTask } from '../../src/apply/tasks.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Stage } from '../../src/plan/stage.js'
-import { changed } from '../plan/change/worlds.js'
+import { changed, statuses } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
 
 const [first, second, third] = w.names as [string, string, string]
@@ -20,6 +20,13 @@ describe('the task that a plan hands to the rolling restart', () => {
       [third, true, false],
     ])
     expect(act).toBeUndefined()
+  })
+
+  it('marks the members that the plan saw down, for a restart and for a renewal', () => {
+    const seen = changed({}, { cluster: { ...w.cluster, statuses: statuses().slice(0, 2) } })
+    const input = { desired: w.desired, observed: seen, plan: { stages } }
+    for (const { members } of [rollTask(input), renewalTask(input, [{ member: third, reason: '' }])])
+      expect(members.filter(({ wasDown }) => wasDown).map(({ name }) => name)).toEqual([third])
   })
 
   it('marks every member except learners as a voter', () => {

@@ -16,7 +16,7 @@ import {
   stagesSettings,
 } from '../plan/release/staged-settings.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
-import { hostOf } from '../plan/state/hosts.js'
+import { hostOf, isMemberDown } from '../plan/state/hosts.js'
 import { listedAt } from '../plan/state/member-list.js'
 import { findMovedMembers, peerUrlsAfterMove } from '../plan/state/moved-members.js'
 import { servedVersion, versionAtJoin } from '../plan/state/versions.js'
@@ -68,6 +68,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
       ...addressChange(member),
       name: member.name,
       votes: isVoter(observed, member),
+      wasDown: isMemberDown(observed, member),
       mendsLinks: linksMendedBy(desired, observed, member),
       version: versionAfter({ desired, observed, plan }, member),
       quotaBytes: databaseQuota(desired, member.name),
@@ -127,6 +128,7 @@ export const renewalTask = (
       // Any version will do: the process must only stay the same, and a roll may have upgraded it.
       version: '',
       roll: renewal !== undefined,
+      wasDown: isMemberDown(observed, member),
       cutOff: renewal?.cutOff ?? false,
       unconfirmed: hasUnconfirmedChangeOn(observed, name),
       ...outdatedListField(observed, name),

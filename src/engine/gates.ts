@@ -157,7 +157,11 @@ const pendingLinkRepair = (
   { name: of }: MemberView,
   { members, done }: LinkRequirements,
 ): MendsLinks | undefined =>
-  done.includes(of) ? undefined : members.find(({ name }) => name === of)?.mendsLinks
+  done.includes(of) ? undefined : linksRepairedBy(members.find(({ name }) => name === of))
+
+/** As in the plan, a member that was down is expected to come back with its outgoing connections. */
+export const linksRepairedBy = (member: RollTask['members'][number] | undefined): MendsLinks | undefined =>
+  member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined)
 
 const someoneReachesQuorum = (up: readonly MemberView[], want: LinkRequirements): boolean => {
   const voters = voterNames(want)

@@ -274,6 +274,8 @@ export interface RollTask {
     readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
     /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
     readonly cutOff?: boolean
+    /** True if the plan saw it down. Its change is then a repair, even if it serves by now. */
+    readonly wasDown?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
     readonly mendsLinks?: MendsLinks | undefined
     /** Its unconfirmed change may be the one that gave its peer port TLS. */

@@ -21,6 +21,7 @@ import {
   type Next,
   type Unhealthy,
   judgeAllExcept,
+  judgeBeforeChange,
   steadyMemberCheck,
   memberRequirements,
   endPhase,
@@ -32,8 +33,8 @@ import {
 
 /**
  * Chooses the next member to get a new certificate. Members whose certificate the others reject come first:
- * they are down already. Then comes a single unhealthy member, then followers in the order of `hosts`, and
- * the leader last. These are blocked while another voter is unhealthy.
+ * they are down already. Then comes a single unhealthy member, then those that the plan saw down, followers
+ * in the order of `hosts`, and the leader last. These are blocked while another voter is unhealthy.
  */
 const nextRenewal = (
   view: ClusterView,
@@ -50,7 +51,8 @@ const nextRenewal = (
   const repair = waiting.find(({ name }) => name === sick[0]?.member)
   if (repair) return { kind: 'next', member: repair.name }
   const leader = findLeader(view)?.name
-  const next = waiting.find(({ name }) => name !== leader) ?? waiting[0]!
+  const next =
+    waiting.find(({ wasDown }) => wasDown) ?? waiting.find(({ name }) => name !== leader) ?? waiting[0]!
   return { kind: 'next', member: next.name }
 }
 
@@ -103,7 +105,9 @@ const wasCutOff = ({ task }: EngineState, member: string): boolean =>
 const gateBeforeRenewal = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
   const until = work.driver.now() + work.policy.timeoutMs
-  const judge = wasCutOff(work, member) ? () => ({ ok: true }) as const : judgeAllExcept(work, sick)
+  const judge = wasCutOff(work, member)
+    ? () => ({ ok: true }) as const
+    : judgeBeforeChange(work, member, sick)
   const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] })
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view

@@ -36,6 +36,7 @@ import {
   type Unhealthy,
   hostsToQuery,
   judgeAllExcept,
+  judgeBeforeChange,
 } from './work.js'
 
 const ATTEMPTS = 3
@@ -293,7 +294,7 @@ const requireEarlierDependents = async (work: EngineState, member: string): Prom
 const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
   enterPhase(work, member, 'gate')
   const wait = { until: work.driver.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
-  const { verdict, view, cancelled } = await waitFor(work, judgeAllExcept(work, sick), wait)
+  const { verdict, view, cancelled } = await waitFor(work, judgeBeforeChange(work, member, sick), wait)
   if (cancelled) throw cancelledBefore(work, `${member} was touched`)
   if (verdict.ok && view) return view
   throw rollFailure(work, {

@@ -3,7 +3,13 @@ import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { Unchecked } from '../health/verdict.js'
 import { CrashWatch } from './crash-watch.js'
-import { type judgeCluster, type judgeMember, type MemberRequirements, judgeLinks } from './gates.js'
+import {
+  type judgeCluster,
+  type judgeMember,
+  type MemberRequirements,
+  judgeLinks,
+  linksRepairedBy,
+} from './gates.js'
 import {
   type ClusterView,
   type RollTask,
@@ -51,7 +57,7 @@ export const nextMember = (
     .map(({ name }) => name)
   if (waiting.length === 0) return { kind: 'finished' }
   const repairsLinks = (candidate: string): boolean =>
-    task.members.some(({ name, mendsLinks }) => name === candidate && mendsLinks !== undefined)
+    linksRepairedBy(task.members.find(({ name }) => name === candidate)) !== undefined
   if (sick.length > 0) {
     const repairable = sick.find(
       ({ member }) => waiting.includes(member) && (sick.length === 1 ? hostResponds : isDown)(view, member),
@@ -307,6 +313,12 @@ export const judgeAllExcept =
   (work: EngineState, except: readonly string[]) =>
   (view: ClusterView, index: string | undefined): Verdict =>
     work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index })
+
+/** Returns the gate before a member's change. The faults of a member do not block its own repair. */
+export const judgeBeforeChange = (work: EngineState, member: string, sick: readonly string[]) => {
+  const isRepair = work.task.members.some(({ name, wasDown }) => name === member && wasDown)
+  return judgeAllExcept(work, isRepair ? [member, ...sick] : sick)
+}
 
 /**
  * Returns a health check of one member and its peer connections, for repeated use. The check also fails if

@@ -22,7 +22,7 @@ import { type HostFinding, when } from '../findings.js'
 import type { Aspect, Difference, RemovedBy } from '../plan.js'
 import type { Restarted } from '../stage.js'
 import { isAdopted } from '../state/adopted.js'
-import { hostOf } from '../state/hosts.js'
+import { hostOf, isMemberDown } from '../state/hosts.js'
 import { type Moved, movedReason } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 
@@ -58,8 +58,7 @@ const changeInOurLayout = (
 ): MemberChange => {
   const host = hostOf(observed, member)
   const moves = moved.filter((entry) => entry.member.name === member.name)
-  const statuses = observed.cluster?.statuses
-  const status = statuses?.find((candidate) => candidate.member === member.name)
+  const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name)
   const active = host.service.activeState === 'active'
   const unit = unitForExistingMember(desired, member, host, observed.cluster)
   const differences = differencesOf(desired, member, host, {
@@ -107,7 +106,7 @@ const changeInOurLayout = (
   return {
     member,
     host,
-    down: !active || observed.cluster === undefined || (statuses !== undefined && status === undefined),
+    down: isMemberDown(observed, member),
     cutOff: cutOff && canSwapWhileRunning,
     leads: status?.isLeader ?? false,
     mendsLinks: restarts ? linksMendedBy(desired, observed, member) : undefined,

@@ -10,6 +10,12 @@ export const hostOf = ({ hosts }: Observed, { name }: Pick<Member, 'name'>): Hos
   return host
 }
 
+/** Checks whether a member's service is not active, it returned no status, or the cluster has no quorum. */
+export const isMemberDown = (observed: Observed, { name }: Pick<Member, 'name'>): boolean =>
+  hostOf(observed, { name }).service.activeState !== 'active' ||
+  observed.cluster === undefined ||
+  observed.cluster.statuses?.some(({ member }) => member === name) === false
+
 /** Returns the CA file that a host's member has for its peers, as PEM; empty if there is none. */
 export const peerCaOn = ({ adopted, files }: HostObserved): string =>
   adopted?.peerCaPem ?? files.ca?.text ?? ''
