@@ -96,10 +96,11 @@ export const file = (
 
 export const folder = (path: string, mode = '700', owner = 'root:root'): Entry => ({ path, mode, owner })
 
+/** etcd 3.4 has no etcdutl. */
 export const programs = (
-  { stock }: InstallContext,
+  { stock, version }: InstallContext,
   dir: string,
-  names = ['etcd', 'etcdctl', 'etcdutl'],
+  names = version.startsWith('3.4.') ? ['etcd', 'etcdctl'] : ['etcd', 'etcdctl', 'etcdutl'],
 ): Entry[] => names.map((name) => ({ path: `${dir}/${name}`, mode: '755', copyOf: `${stock}/${name}` }))
 
 /** Returns STEM.crt and STEM.key. */
