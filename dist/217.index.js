@@ -39136,4 +39136,4 @@ module.exports = {"rE":"1.17.0"};
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd976b6c9eb516f12ca69f7ebfbe5c4510eebe80073a8424a078f7a0e3d8b0e08') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -3025,8 +3025,9 @@ const healthAnswer = (result, endpoint) => {
 	const failed = { ...row, cause: connectionCause(result.stderr) };
 	return { ok: true, value: { ...failed, failedAt: failedHealthStep(failed, result.stderr) } };
 };
+const NOT_CONNECTED = /waiting for (?:connections to become ready|new LB policy)|are in TransientFailure/;
 const failedHealthStep = ({ took, cause }, log) => {
-	if (cause !== '' || /waiting for (?:connections to become ready|new LB policy)/.test(log))
+	if (cause !== '' || NOT_CONNECTED.test(log))
 		return 'connection';
 	return took === '' && log.includes("Peer{Addr: '") ? 'login' : undefined;
 };
@@ -10924,6 +10925,8 @@ const adviceOnFailedQuery = (problem, { from, state }) => {
 		return { next: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviceOnTls */ .JU)(surroundings) };
 	if (problem.symptom === 'slow-login')
 		return _advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN_STEP */ .vh;
+	if (problem.kind === 'latency')
+		return (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `check the load on the hosts, and the MTU between them; ${clause}`);
 	if (problem.text.endsWith(_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_FORWARDING */ .WM))
 		return { next: 'let the login forward to the metrics port' };
 	return problem.kind === 'down' || problem.symptom === 'host-unreachable'
@@ -11026,15 +11029,17 @@ const problemKindOfError = (message, otherwise, isResetTls = true) => {
 /* harmony export */   s7: function() { return /* binding */ DISK_WORK; },
 /* harmony export */   sY: function() { return /* binding */ FAST_DISKS; }
 /* harmony export */ });
-/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(35504);
-/* harmony import */ var _cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(67265);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
-/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(62831);
-/* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18936);
-/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98330);
-/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(34144);
-/* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(76010);
-/* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(91026);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
+/* harmony import */ var _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(35504);
+/* harmony import */ var _cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(67265);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
+/* harmony import */ var _metrics_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(62831);
+/* harmony import */ var _ranking_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18936);
+/* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98330);
+/* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(34144);
+/* harmony import */ var _wording_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(76010);
+/* harmony import */ var _slow_link_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(91026);
+
 
 
 
@@ -11046,7 +11051,7 @@ const problemKindOfError = (message, otherwise, isResetTls = true) => {
 
 const DISK_WORK = { logSyncs: 'syncs of the log', databaseCommits: 'commits of the database' };
 const WORK = ['logSyncs', 'databaseCommits'];
-const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_4__/* .memberRule */ .Rc)({
+const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_5__/* .memberRule */ .Rc)({
 	kind: 'slow-disk',
 	title: 'Every disk keeps up',
 	subject: 'disk speed',
@@ -11057,12 +11062,12 @@ const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_4__/* .memberRule */ .Rc
 		const isOpen = slowSyncsSinceStart(metrics.value, false) &&
 			!slowDiskEvidence({ ...member, signal: metrics.value }, input);
 		return isOpen
-			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_7__/* .expectedGap */ .Jz)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
+			? (0,_signal_js__WEBPACK_IMPORTED_MODULE_8__/* .expectedGap */ .Jz)('earlier syncs were slow, and nothing was written during the check; the diagnose operation shows them')
 			: metrics;
 	},
-	evaluate: (members, input) => [true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .findingAmong */ .aP)(members.filter((one) => isOutage === (one.health.down && (one.signal.stalls.window > 0 || hangs(one, input)))), (one) => slowDiskEvidence(one, input), (names, ill) => ({
+	evaluate: (members, input) => [true, false].flatMap((isOutage) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .findingAmong */ .aP)(members.filter((one) => isOutage === (one.health.down && (one.signal.stalls.window > 0 || hangs(one, input)))), (one) => slowDiskEvidence(one, input), (names, ill) => ({
 		...(isOutage
-			? { severity: 'error', explains: _ranking_js__WEBPACK_IMPORTED_MODULE_3__/* .OUTAGE */ .c }
+			? { severity: 'error', explains: _ranking_js__WEBPACK_IMPORTED_MODULE_4__/* .OUTAGE */ .c }
 			: { severity: 'warning' }),
 		cause: `the disk of ${names} ${ill.some((one) => hangs(one, input) || slowSyncsNow(one.signal)) ? 'is' : 'has been'} too slow`,
 		next: adviceOnSlowDisks(ill, members, input),
@@ -11071,7 +11076,7 @@ const FAST_DISKS = (0,_rule_js__WEBPACK_IMPORTED_MODULE_4__/* .memberRule */ .Rc
 const slowDiskEvidence = (member, input) => {
 	const { signal } = member;
 	if (hangs(member, input))
-		return `a sync seems to hang: none finished in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_1__/* .formatAge */ .nV)(signal.windowMs)}, while the member had a leader and requests were waiting`;
+		return `a sync seems to hang: none finished in ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatAge */ .nV)(signal.windowMs)}, while the member had a leader and requests were waiting`;
 	return slowSyncsNow(signal) ?? (input.reportsPast ? slowSyncsSinceStart(signal, true) : undefined);
 };
 const slowSyncsNow = (signal) => {
@@ -11086,23 +11091,25 @@ const hasSlowSyncsInWindow = ({ speed }) => WORK.some((work) => speed[work].wind
 const hangs = ({ name, health, signal }, { from, links = [] }) => health.down &&
 	// A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
 	!health.isLearner &&
+	// A follower that serves reads is not blocked. It syncs nothing if the entries do not reach it.
+	(health.isLeader || health.error !== _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny) &&
 	// A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
 	(signal.waitsForRaft || from === 'metrics') &&
 	signal.keptLeader &&
 	signal.speed.logSyncs.window.samples === 0 &&
 	signal.windowMs >= 2 * signal.electionMs &&
 	!signal.isDefragmenting &&
-	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_6__/* .slowRoundTrips */ .k)(signal).length === 0 &&
-	!(0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_8__/* .deadLinks */ .GK)(links).some((link) => link.from === name || link.to.includes(name));
+	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_7__/* .slowRoundTrips */ .k)(signal).length === 0 &&
+	!(0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_9__/* .deadLinks */ .GK)(links).some((link) => link.from === name || link.to.includes(name));
 const slowSyncsSinceStart = (signal, reportsPast) => {
 	const { speed, stalls } = signal;
 	const { sinceStart } = speed.logSyncs;
-	if (stalls.sinceStart >= sinceStart.samples / 100 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .isFrequent */ .bm)(stalls.sinceStart, signal, 15 * _metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .MINUTE_MS */ .kg))
+	if (stalls.sinceStart >= sinceStart.samples / 100 && (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(stalls.sinceStart, signal, 15 * _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg))
 		return describeStalls(signal, 'sinceStart');
-	const work = WORK.find((one) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .isFrequent */ .bm)(harmfulSyncs(speed[one].sinceStart, one), signal, reportsPast ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .MINUTE_MS */ .kg));
+	const work = WORK.find((one) => (0,_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .isFrequent */ .bm)(harmfulSyncs(speed[one].sinceStart, one), signal, reportsPast ? Infinity : _metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .MINUTE_MS */ .kg));
 	return work && describeSyncs(signal, work, 'sinceStart');
 };
-const hasSlowMedian = ({ medianMs = 0 }, work) => medianMs / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .SLOW_MS */ .lm[work];
+const hasSlowMedian = ({ medianMs = 0 }, work) => medianMs / 2 >= _cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_MS */ .lm[work];
 const ENOUGH_SYNCS = { count: 10, totalMs: 1000 };
 const harmfulSyncs = (latency, work) => {
 	const { samples, medianMs = 0, overHeartbeat } = latency;
@@ -11111,10 +11118,10 @@ const harmfulSyncs = (latency, work) => {
 		return Math.max(samples / 2, overHeartbeat);
 	return overHeartbeat >= Math.max(ENOUGH_SYNCS.count, samples / 100) ? overHeartbeat : 0;
 };
-const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }, span) => `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .withCommas */ .rX)(stalls[span])} of ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .withCommas */ .rX)(speed.logSyncs[span].samples)} ${DISK_WORK.logSyncs} ${_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .SPAN_TEXT */ .bR[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`;
+const describeStalls = ({ stalls, speed, electionMs, knowsTimeouts }, span) => `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(stalls[span])} of ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(speed.logSyncs[span].samples)} ${DISK_WORK.logSyncs} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} outlasted the ${knowsTimeouts ? '' : 'default '}election timeout of ${electionMs} ms`;
 const describeSyncs = ({ speed, heartbeatMs, knowsTimeouts }, work, span) => {
 	const { samples, medianMs = 0, p99Ms = 0, overHeartbeat } = speed[work][span];
-	return `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .withCommas */ .rX)(samples)} ${DISK_WORK[work]} ${_metrics_js__WEBPACK_IMPORTED_MODULE_2__/* .SPAN_TEXT */ .bR[span]} had a median of up to ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .shortMs */ .xc)(medianMs)} and a p99 of up to ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .shortMs */ .xc)(p99Ms)}, where etcd recommends ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_0__/* .RECOMMENDED_MS */ .DF[work]} ms, and ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .withCommas */ .rX)(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`;
+	return `${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(samples)} ${DISK_WORK[work]} ${_metrics_js__WEBPACK_IMPORTED_MODULE_3__/* .SPAN_TEXT */ .bR[span]} had a median of up to ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(medianMs)} and a p99 of up to ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .shortMs */ .xc)(p99Ms)}, where etcd recommends ${_cluster_status_diagnosis_js__WEBPACK_IMPORTED_MODULE_1__/* .RECOMMENDED_MS */ .DF[work]} ms, and ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .withCommas */ .rX)(overHeartbeat)} outlasted the ${knowsTimeouts ? '' : 'default '}heartbeat of ${heartbeatMs} ms`;
 };
 const adviceOnSlowDisks = (ill, members, input) => {
 	// A member that is down can neither transfer the leadership nor move its data.
@@ -11127,7 +11134,7 @@ const adviceOnSlowDisks = (ill, members, input) => {
 	const fast = members.find((one) => one.signal.role === 'follower' && !slowDiskEvidence(one, input));
 	// A check without root does not know the client URLs.
 	return fast && input.from !== 'metrics'
-		? `first move the leadership to ${fast.name}, whose disk keeps up: ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_5__/* .commandFor */ .Fw)(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${cure}`
+		? `first move the leadership to ${fast.name}, whose disk keeps up: ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_6__/* .commandFor */ .Fw)(input, 'etcdctl', ['--', `--endpoints=${leader.health.endpoint}`, 'move-leader', fast.signal.id])}; then ${cure}`
 		: `${cure}; until then, a longer --heartbeat-interval and --election-timeout in etcd-args avoid elections`;
 };
 
@@ -20485,7 +20492,8 @@ const askEndpoint = async ({ run, access, client }, { command, read, call }) => 
 			return { ok: true, value: await reply };
 	}
 	catch (error) {
-		if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_5__/* .RpcError */ .Q)
+		// Without a login, etcdctl has made the health check, so it may connect where this client cannot.
+		if (error instanceof _token_client_js__WEBPACK_IMPORTED_MODULE_5__/* .RpcError */ .Qc && (client?.health || error.failedAt !== 'connection'))
 			return { ok: false, reason: error.message };
 		// etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.
 	}
@@ -21238,7 +21246,11 @@ const readMetricsAsRoot = async (site, { clientUrl }, ask) => {
 	if (forwarded.ok || reply.kind === 'failed')
 		return forwarded;
 	const atPort = reply.kind === 'no-forwarding' && site.metricsUrl ? await readOnHost(site, site.metricsUrl) : undefined;
-	return atPort?.ok ? atPort : readOnHost(site, clientUrl);
+	if (atPort?.ok)
+		return atPort;
+	// The TLS files of an adopted member are only known from its process.
+	const isStopped = site.discovery !== undefined && site.discovery.process === undefined;
+	return isStopped ? noMetrics('the member is stopped') : readOnHost(site, clientUrl);
 };
 const readOnHost = async (site, url) => {
 	try {
@@ -21374,9 +21386,11 @@ const pipelinedText = ({ url, headers = {}, body }) => [
 /* harmony export */ });
 /* harmony import */ var _cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1991);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(10415);
+/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(10415);
 /* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2343);
 /* harmony import */ var _ask_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(33309);
+/* harmony import */ var _token_client_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(53481);
+
 
 
 
@@ -21431,8 +21445,8 @@ const withWriteTested = async ({ health, route }) => {
 	return { ok: true, value: { ...health.value, healthy: false, error } };
 };
 const withOwnLists = (rows, checks) => Promise.all(rows.map(async (row, index) => {
-	const id = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .whoAnswered */ .Wi)(row)?.memberId;
-	const isShared = id && rows.some((other) => other !== row && (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .whoAnswered */ .Wi)(other)?.memberId === id);
+	const id = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .whoAnswered */ .Wi)(row)?.memberId;
+	const isShared = id && rows.some((other) => other !== row && (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .whoAnswered */ .Wi)(other)?.memberId === id);
 	return isShared ? { ...row, ownList: await askIfReached(checks[index], _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .MEMBERS */ .kH) } : row;
 }));
 const routeVia = ({ from, commandTimeoutMs }, { endpoint, client }, runner) => ({ run: from[runner], access: { endpoint, commandTimeoutMs }, client });
@@ -21440,7 +21454,7 @@ const SECOND_HOST_MS = 2000;
 const checkEndpoint = async (probe, target, attempt) => {
 	const checkFrom = async (runner, commandTimeoutMs = probe.commandTimeoutMs) => {
 		const route = routeVia({ ...probe, commandTimeoutMs }, target, runner);
-		return { health: await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg), route, runner };
+		return { health: await withCause(await (0,_ask_js__WEBPACK_IMPORTED_MODULE_3__/* .askEndpoint */ .Nn)(route, _ask_js__WEBPACK_IMPORTED_MODULE_3__/* .HEALTH */ .Pg), route), route, runner };
 	};
 	const own = target.own === undefined ? undefined : await checkFrom(target.own);
 	if (own && isReached(own.health))
@@ -21463,6 +21477,9 @@ const checkEndpoint = async (probe, target, attempt) => {
 	}
 	return failed;
 };
+const withCause = async (health, { client }) => client && health.ok && health.value.failedAt === 'connection' && health.value.cause === ''
+	? { ok: true, value: { ...health.value, cause: await (0,_token_client_js__WEBPACK_IMPORTED_MODULE_4__/* .connectionError */ .$t)(client, SECOND_HOST_MS) } }
+	: health;
 const isReached = (health) => health.ok && health.value.failedAt !== 'connection';
 const askIfReached = async ({ health, route }, question) => {
 	if (!health.ok)
@@ -21530,7 +21547,7 @@ const alarmsFromStatuses = (rows) => {
 const waitHealthy = async ({ observe, timeoutMs, everyMs, onWaiting, isHopeless, signal, }) => {
 	let reported = '';
 	const report = ({ problems }) => {
-		const text = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_4__/* .problemTexts */ .iy)(problems).join('; ');
+		const text = (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .problemTexts */ .iy)(problems).join('; ');
 		if (text !== reported)
 			onWaiting(text);
 		reported = text;
@@ -22123,8 +22140,9 @@ const observeRejected = async (hosts) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   P: function() { return /* binding */ tokenClient; },
-/* harmony export */   Q: function() { return /* binding */ RpcError; }
+/* harmony export */   $t: function() { return /* binding */ connectionError; },
+/* harmony export */   P3: function() { return /* binding */ tokenClient; },
+/* harmony export */   Qc: function() { return /* binding */ RpcError; }
 /* harmony export */ });
 /* harmony import */ var node_http2__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(32467);
 /* harmony import */ var node_http2__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http2__WEBPACK_IMPORTED_MODULE_0__);
@@ -22194,6 +22212,11 @@ const tokenClient = (endpoint, tls, login) => {
 	};
 	return { call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)), ...(login && { health }) };
 };
+const connectionError = (client, timeoutMs) => client.call(_etcd_api_rpc_js__WEBPACK_IMPORTED_MODULE_6__/* .STATUS_RPC */ .dX, timeoutMs).then(() => '', ({ code, syscall, reason, message }) => {
+	if (code === undefined || code.startsWith('ERR_HTTP2'))
+		return '';
+	return syscall || code === 'ECONNRESET' ? message : `tls: ${reason ?? message}`;
+});
 const refusalCauseOf = (error) => error instanceof RpcError ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_4__/* .authenticationRefusal */ .dz)(error.message)?.cause : undefined;
 const checkReadAndAlarms = async (endpoint, send) => {
 	const began = performance.now();
@@ -36283,7 +36306,7 @@ const withRunnerTools = async (run, work) => {
 			ca,
 		})));
 		const user = (0,etcd_login/* etcdLoginOf */.l)(run.inputs);
-		const clients = new Map(desired.endpoints.map((url) => [url, (0,token_client/* tokenClient */.P)(url, client, user)]));
+		const clients = new Map(desired.endpoints.map((url) => [url, (0,token_client/* tokenClient */.P3)(url, client, user)]));
 		return await (0,files/* withSecretFile */.NN)(secrets.clientKey, run.place.tempDir, (keyFile) => {
 			const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile };
 			const etcdctlAs = (login) => ([, ...words], timeoutMs) => runEtcdctlHere((0,as_member/* withClientFiles */.rv)([program, ...words], files), timeoutMs, login);
@@ -41513,4 +41536,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '195b7ef4c931c2a487602e75bdc63f7095b9c928bd5da66c31bf37b390be581e') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'd976b6c9eb516f12ca69f7ebfbe5c4510eebe80073a8424a078f7a0e3d8b0e08') throw new Error('etcd-deploy was updated during this run; run it again');

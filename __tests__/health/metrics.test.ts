@@ -3,7 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { gzipSync } from 'node:zlib'
 import { expect, it, onTestFinished } from 'vitest'
-import type { ClusterAnswers } from '../../src/cluster/status/answers.js'
+import { type ClusterAnswers, NO_ALARM_LIST } from '../../src/cluster/status/answers.js'
 import { DEFAULT_TIMEOUTS } from '../../src/etcd/api/vital-signs.js'
 import type { SignalSource } from '../../src/health/signals.js'
 import { uncheckedItems } from '../../src/health/verdict.js'
@@ -137,6 +137,11 @@ it.each<[string, Scene, ...string[]]>([
   ],
   ['a sync that hangs', { answers: DOWN, later: { waitingReads: 1 } }, 'error slow-disk'],
   ['a sync that hangs, without root', { answers: DOWN, from: 'metrics' }, 'error slow-disk'],
+  [
+    'a follower that serves reads, but receives no entries',
+    { answers: withEndpoint(2, (one) => unhealthy(one, NO_ALARM_LIST)), later: { waitingReads: 1 } },
+    'error latency',
+  ],
   ['reads that a learner rejects', { answers: LEARNER, later: { waitingReads: 1 } }],
   ['a member that no client reaches', { answers: DOWN }],
   ['reads that wait for a leader', { answers: DOWN, later: { waitingReads: 1, hasLeader: 0 } }],

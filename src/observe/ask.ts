@@ -103,7 +103,9 @@ export const askEndpoint = async <T>(
     const reply = client && call(client, commandTimeoutMs, endpoint)
     if (reply) return { ok: true, value: await reply }
   } catch (error) {
-    if (error instanceof RpcError) return { ok: false, reason: error.message }
+    // Without a login, etcdctl has made the health check, so it may connect where this client cannot.
+    if (error instanceof RpcError && (client?.health || error.failedAt !== 'connection'))
+      return { ok: false, reason: error.message }
     // etcdctl decides whether a connection is possible, because Go and Node.js differ in the TLS they accept.
   }
   return runAndParse(run, command(access), (result) => read(result, endpoint))

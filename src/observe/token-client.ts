@@ -17,7 +17,14 @@ import {
   NO_ALARM_LIST,
 } from '../cluster/status/answers.js'
 import { alarmEntries, asString, type Fields } from '../etcd/api/replies.js'
-import { ALARMS_RPC, authenticateRpc, decodeMessage, READ_RPC, type Rpc } from '../etcd/api/rpc.js'
+import {
+  ALARMS_RPC,
+  authenticateRpc,
+  decodeMessage,
+  READ_RPC,
+  type Rpc,
+  STATUS_RPC,
+} from '../etcd/api/rpc.js'
 import { healthError } from '../health/state.js'
 
 /** An error that etcd returned, or a timeout. Any other error is one of the connection. */
@@ -76,6 +83,16 @@ export const tokenClient = (endpoint: string, tls: SecureContextOptions, login?:
   }
   return { call: (rpc, timeoutMs) => whileLoggedIn(timeoutMs, (send) => send(rpc)), ...(login && { health }) }
 }
+
+/** Opens a connection, and returns its error in the style of Go's. Empty if it opens or times out. */
+export const connectionError = (client: TokenClient, timeoutMs: number): Promise<string> =>
+  client.call(STATUS_RPC, timeoutMs).then(
+    () => '',
+    ({ code, syscall, reason, message }: NodeJS.ErrnoException & { reason?: string }) => {
+      if (code === undefined || code.startsWith('ERR_HTTP2')) return ''
+      return syscall || code === 'ECONNRESET' ? message : `tls: ${reason ?? message}`
+    },
+  )
 
 const refusalCauseOf = (error: unknown): string | undefined =>
   error instanceof RpcError ? authenticationRefusal(error.message)?.cause : undefined

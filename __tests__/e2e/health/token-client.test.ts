@@ -86,3 +86,17 @@ test('health reports a login that takes longer than the timeout', async () => {
   })
   expect(findings[0]).toMatchObject({ kind: 'down', next: SLOW_LOGIN_ADVICE })
 })
+
+for (const version of [OLD, VERSION]) {
+  test(`health recognizes an untrusted certificate with etcdctl ${version}`, async () => {
+    const urls = ['listen', 'advertise'].map((name) => `--${name}-client-urls=https://127.0.0.1:0`)
+    const etcd = await startEtcd(version, '--auto-tls', ...urls)
+    const endpoint = etcd.endpoint.replace('http:', 'https:')
+    const answers = await probeHealth({
+      endpoints: [{ endpoint, name: '', client: tokenClient(endpoint, {}) }],
+      from: [etcd.byEtcdctl.run],
+    })
+    const expected = { members: undefined, maxLatencyMs: undefined, clusterId: '' }
+    expect(judgeClusterHealth(answers, expected).findings).toMatchObject([{ kind: 'tls' }])
+  })
+}

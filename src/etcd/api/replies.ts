@@ -273,10 +273,11 @@ export const healthAnswer = (result: EtcdctlResult, endpoint: string): Answer<He
   return { ok: true, value: { ...failed, failedAt: failedHealthStep(failed, result.stderr) } }
 }
 
+const NOT_CONNECTED = /waiting for (?:connections to become ready|new LB policy)|are in TransientFailure/
+
 /** etcdctl starts its clock after the login, and its log has a peer address only once it is connected. */
 const failedHealthStep = ({ took, cause }: HealthEntry, log: string): HealthEntry['failedAt'] => {
-  if (cause !== '' || /waiting for (?:connections to become ready|new LB policy)/.test(log))
-    return 'connection'
+  if (cause !== '' || NOT_CONNECTED.test(log)) return 'connection'
   return took === '' && log.includes("Peer{Addr: '") ? 'login' : undefined
 }
 

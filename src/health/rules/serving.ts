@@ -80,6 +80,8 @@ const adviceOnFailedQuery = (problem: HealthProblem, { from, state }: RuleInput)
   } as const
   if (problem.kind === 'tls') return { next: adviceOnTls(surroundings) }
   if (problem.symptom === 'slow-login') return SLOW_LOGIN_STEP
+  if (problem.kind === 'latency')
+    return diagnoseSlowness((clause) => `check the load on the hosts, and the MTU between them; ${clause}`)
   if (problem.text.endsWith(NO_FORWARDING)) return { next: 'let the login forward to the metrics port' }
   return problem.kind === 'down' || problem.symptom === 'host-unreachable'
     ? adviceOnDownMembers([{ ...problem, kind: 'down' }], surroundings)

@@ -1,3 +1,4 @@
+import { NO_ALARM_LIST } from '../../cluster/status/answers.js'
 import { type Latency, RECOMMENDED_MS, SLOW_MS } from '../../cluster/status/diagnosis.js'
 import { deadLinks } from '../../cluster/status/peer-links.js'
 import { formatAge } from '../../time/format.js'
@@ -77,6 +78,8 @@ const hangs = ({ name, health, signal }: MeasuredMember, { from, links = [] }: R
   health.down &&
   // A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
   !health.isLearner &&
+  // A follower that serves reads is not blocked. It syncs nothing if the entries do not reach it.
+  (health.isLeader || health.error !== NO_ALARM_LIST) &&
   // A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
   (signal.waitsForRaft || from === 'metrics') &&
   signal.keptLeader &&

@@ -50,7 +50,10 @@ export const readMetricsAsRoot = async (
   if (forwarded.ok || reply.kind === 'failed') return forwarded
   const atPort =
     reply.kind === 'no-forwarding' && site.metricsUrl ? await readOnHost(site, site.metricsUrl) : undefined
-  return atPort?.ok ? atPort : readOnHost(site, clientUrl)
+  if (atPort?.ok) return atPort
+  // The TLS files of an adopted member are only known from its process.
+  const isStopped = site.discovery !== undefined && site.discovery.process === undefined
+  return isStopped ? noMetrics('the member is stopped') : readOnHost(site, clientUrl)
 }
 
 const readOnHost = async (site: Site, url: string): Promise<Signal<MetricsReading>> => {

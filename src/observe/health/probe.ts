@@ -24,7 +24,7 @@ import {
 } from '../ask.js'
 import type { RecentReads } from '../cluster.js'
 import type { DataQueries, DataMember } from '../data.js'
-import type { TokenClient } from '../token-client.js'
+import { connectionError, type TokenClient } from '../token-client.js'
 
 /** A client URL, with the name of the expected member (empty: any). */
 interface ProbedEndpoint {
@@ -159,7 +159,7 @@ const checkEndpoint = async (
     commandTimeoutMs = probe.commandTimeoutMs,
   ): Promise<EndpointCheck> => {
     const route = routeVia({ ...probe, commandTimeoutMs }, target, runner)
-    return { health: await askEndpoint(route, HEALTH), route, runner }
+    return { health: await withCause(await askEndpoint(route, HEALTH), route), route, runner }
   }
   const own = target.own === undefined ? undefined : await checkFrom(target.own)
   if (own && isReached(own.health)) return own
@@ -178,6 +178,15 @@ const checkEndpoint = async (
   }
   return failed!
 }
+
+/** Some builds of etcdctl 3.4 do not log why they could not connect, which hides a TLS error. */
+const withCause = async (
+  health: Answer<HealthEntry>,
+  { client }: EndpointRoute,
+): Promise<Answer<HealthEntry>> =>
+  client && health.ok && health.value.failedAt === 'connection' && health.value.cause === ''
+    ? { ok: true, value: { ...health.value, cause: await connectionError(client, SECOND_HOST_MS) } }
+    : health
 
 const isReached = (health: Answer<HealthEntry>): boolean =>
   health.ok && health.value.failedAt !== 'connection'
