@@ -990,7 +990,8 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 	const comparing = observeData(serving);
 	const listing = observeV2Keys(desired, hosts, reported);
 	const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)));
-	const users = metrics.then((read) => (0,observe_users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read }));
+	const agreed = metrics.then((read) => observeClusterVersion(hosts, reported, read));
+	const users = Promise.all([metrics, agreed]).then(([read, clusterVersion]) => (0,observe_users/* observeUnmanagedUsers */.JF)(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }));
 	const [networks, unresolvedNames, { data }, answering, refused, upgrade, links, handshake, exitReasons, counted, raftMembers,] = await Promise.all([
 		observeNetworks(desired, hosts, reported),
 		observeUnresolvedNames(desired, hosts, reported),
@@ -1015,7 +1016,7 @@ const completeObservation = async (desired, hosts, { cluster: reported, silent, 
 	const peers = await (0,observe_links/* withoutDeadPeers */.aV)(hosts, cluster, counted);
 	const v2Keys = await listing;
 	const offlineData = await (0,offline_data/* observeOfflineData */.E)(hosts, reported);
-	const clusterVersion = await observeClusterVersion(hosts, reported, await metrics);
+	const clusterVersion = await agreed;
 	const rejected = (0,observe_links/* mayBePartitioned */.gw)(hosts, reported, peers) ? await (0,observe_raft_members/* observeRejected */.N)(hosts) : [];
 	return {
 		hosts: hosts.map(({ host }, index) => ({
@@ -15209,4 +15210,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd976b6c9eb516f12ca69f7ebfbe5c4510eebe80073a8424a078f7a0e3d8b0e08') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0652c8467dc3488317c7447109fd8f06eaaee5b7850d8201015970eada1fe63f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -797,4 +797,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd976b6c9eb516f12ca69f7ebfbe5c4510eebe80073a8424a078f7a0e3d8b0e08') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0652c8467dc3488317c7447109fd8f06eaaee5b7850d8201015970eada1fe63f') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -22351,7 +22351,12 @@ const sendRpc = async (session, { method, request, reply }, token, timeoutMs) =>
 
 
 const askOnHost = ({ member, site }) => (calls) => (0,_host_users_js__WEBPACK_IMPORTED_MODULE_8__/* .runEtcdctlCalls */ .A8)(site, { label: 'read the users', endpoint: member.clientUrl }, calls);
-const observeUnmanagedUsers = async (desired, { hosts: seenHosts, serving, metrics }) => {
+const mayHave34 = (hosts, cluster, clusterVersion = '') => [
+	clusterVersion,
+	...hosts.map(({ binaries }) => binaries.etcd?.version ?? ''),
+	...(cluster?.statuses ?? []).map(({ version }) => version),
+].some((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === '3.4');
+const observeUnmanagedUsers = async (desired, { hosts: seenHosts, serving, metrics, cluster, clusterVersion }) => {
 	const hosts = seenHosts.map(({ host }) => host);
 	if (desired.operation !== 'deploy' || (0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .managesUsers */ .F8)(desired) || !hosts.some(({ process }) => process))
 		return {};
@@ -22364,7 +22369,7 @@ const observeUnmanagedUsers = async (desired, { hosts: seenHosts, serving, metri
 	try {
 		const { roleNames, ...seen } = await queryUsers(askOnHost(voter.seen), {
 			names: namesOfInterest(desired, hosts),
-			isOn34: (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(voter.status.version) === '3.4',
+			isOn34: mayHave34(hosts, cluster, clusterVersion),
 		});
 		const withOtherPair = membersWithOtherPair(seenHosts.map(({ site }) => site));
 		return { users: { ...seen, roles: [], withOtherPair } };
@@ -22394,7 +22399,7 @@ const withUsersSeen = async (desired, { sites, observed }, passwords) => {
 	if (!serving)
 		return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' };
 	const ask = askOnHost(serving);
-	const isOn34 = cluster.statuses?.some(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === '3.4') === true;
+	const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion);
 	try {
 		const names = namesOfInterest(desired, hosts);
 		const { roleNames, ...seen } = await queryUsers(ask, { names, isOn34 });
@@ -22437,10 +22442,6 @@ const AS_STRANGER = {
 };
 const AUTH_STATUS = { words: ['auth', 'status'] };
 const queryIsEnabled = async (ask) => {
-	const [status] = await ask([AUTH_STATUS]);
-	// etcdctl 3.4 prints its help for an unknown subcommand.
-	if (status?.code === 0 && status.stdout.startsWith('{'))
-		return (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(status.stdout);
 	const [login] = await ask([AS_STRANGER]);
 	return (login && (0,_etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__/* .parseAuthenticationStatus */ .s_)(login)) ?? (0,_etcd_api_users_js__WEBPACK_IMPORTED_MODULE_4__/* .parseAuthStatus */ .Ih)(outputOfCall(login));
 };
@@ -41536,4 +41537,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'd976b6c9eb516f12ca69f7ebfbe5c4510eebe80073a8424a078f7a0e3d8b0e08') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0652c8467dc3488317c7447109fd8f06eaaee5b7850d8201015970eada1fe63f') throw new Error('etcd-deploy was updated during this run; run it again');

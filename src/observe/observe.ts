@@ -249,7 +249,10 @@ const completeObservation = async (
   const comparing = observeData(serving)
   const listing = observeV2Keys(desired, hosts, reported)
   const metrics = Promise.all(hosts.map((seen) => (isActive(seen) ? seen.metrics : undefined)))
-  const users = metrics.then((read) => observeUnmanagedUsers(desired, { hosts, serving, metrics: read }))
+  const agreed = metrics.then((read) => observeClusterVersion(hosts, reported, read))
+  const users = Promise.all([metrics, agreed]).then(([read, clusterVersion]) =>
+    observeUnmanagedUsers(desired, { hosts, serving, metrics: read, cluster: reported, clusterVersion }),
+  )
   const [
     networks,
     unresolvedNames,
@@ -300,7 +303,7 @@ const completeObservation = async (
   const peers = await withoutDeadPeers(hosts, cluster, counted)
   const v2Keys = await listing
   const offlineData = await observeOfflineData(hosts, reported)
-  const clusterVersion = await observeClusterVersion(hosts, reported, await metrics)
+  const clusterVersion = await agreed
   const rejected = mayBePartitioned(hosts, reported, peers) ? await observeRejected(hosts) : []
   return {
     hosts: hosts.map(({ host }, index) => ({

@@ -32,7 +32,17 @@ interface FirstFacts {
   readonly hosts: readonly SeenHost[]
   readonly serving: readonly Serving[]
   readonly metrics: readonly (MemberMetrics | undefined)[]
+  readonly cluster: Observed['cluster']
+  readonly clusterVersion: string | undefined
 }
+
+/** Includes a 3.4 member that is down or lost, because it or its successor applies the log later. */
+const mayHave34 = (hosts: Observed['hosts'], cluster: Observed['cluster'], clusterVersion = ''): boolean =>
+  [
+    clusterVersion,
+    ...hosts.map(({ binaries }) => binaries.etcd?.version ?? ''),
+    ...(cluster?.statuses ?? []).map(({ version }) => version),
+  ].some((version) => minorOf(version) === '3.4')
 
 /**
  * Reads the users for a deploy without `users` and `authentication`, in one round trip that overlaps the rest
@@ -41,7 +51,7 @@ interface FirstFacts {
  */
 export const observeUnmanagedUsers = async (
   desired: Desired,
-  { hosts: seenHosts, serving, metrics }: FirstFacts,
+  { hosts: seenHosts, serving, metrics, cluster, clusterVersion }: FirstFacts,
 ): Promise<Pick<Observed, 'users' | 'usersUnread'>> => {
   const hosts = seenHosts.map(({ host }) => host)
   if (desired.operation !== 'deploy' || managesUsers(desired) || !hosts.some(({ process }) => process))
@@ -53,7 +63,7 @@ export const observeUnmanagedUsers = async (
   try {
     const { roleNames, ...seen } = await queryUsers(askOnHost(voter.seen), {
       names: namesOfInterest(desired, hosts),
-      isOn34: minorOf(voter.status.version) === '3.4',
+      isOn34: mayHave34(hosts, cluster, clusterVersion),
     })
     const withOtherPair = membersWithOtherPair(seenHosts.map(({ site }) => site))
     return { users: { ...seen, roles: [], withOtherPair } }
@@ -97,7 +107,7 @@ export const withUsersSeen = async (
   )
   if (!serving) return { ...observed, usersUnread: silent[0]?.reason ?? 'no member answers' }
   const ask = askOnHost(serving)
-  const isOn34 = cluster.statuses?.some(({ version }) => minorOf(version) === '3.4') === true
+  const isOn34 = mayHave34(hosts, cluster, observed.clusterVersion)
   try {
     const names = namesOfInterest(desired, hosts)
     const { roleNames, ...seen } = await queryUsers(ask, { names, isOn34 })
@@ -155,13 +165,11 @@ const AS_STRANGER: Call = {
   harmless: 'authentication failed',
 }
 
+/** This goes through raft, and every 3.4 member panics when it applies it (etcdserver/apply.go of 3.4). */
 const AUTH_STATUS: Call = { words: ['auth', 'status'] }
 
 /** Reads whether authentication is enabled, on any release. Throws Error if that cannot be told. */
 export const queryIsEnabled = async (ask: AskCalls): Promise<boolean> => {
-  const [status] = await ask([AUTH_STATUS])
-  // etcdctl 3.4 prints its help for an unknown subcommand.
-  if (status?.code === 0 && status.stdout.startsWith('{')) return parseAuthStatus(status.stdout)
   const [login] = await ask([AS_STRANGER])
   return (login && parseAuthenticationStatus(login)) ?? parseAuthStatus(outputOfCall(login))
 }
