@@ -527,8 +527,8 @@ const healthOf = (member, { findings, endpoints }) => {
 		return { findings: ['not checked: it is not in the member list'] };
 	return {
 		findings: findings
-			// That warning only says that the upgrade is unfinished.
-			.filter(({ kind }) => kind !== 'cluster-version')
+			// An unfinished upgrade and a past outage say nothing about the release. Crashes have their own column.
+			.filter(({ kind }) => kind !== 'cluster-version' && kind !== 'recent-outage')
 			.filter(({ members }) => members.length === 0 || members.includes(member))
 			.map(finding/* causeWithEvidence */.tw),
 		latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,
@@ -797,4 +797,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0652c8467dc3488317c7447109fd8f06eaaee5b7850d8201015970eada1fe63f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a0b2826c2c7c677446d678cdef3529ea8dc669308e0646a7ffc9e9d75d28adcf') throw new Error('etcd-deploy was updated during this run; run it again');

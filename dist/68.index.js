@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0652c8467dc3488317c7447109fd8f06eaaee5b7850d8201015970eada1fe63f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a0b2826c2c7c677446d678cdef3529ea8dc669308e0646a7ffc9e9d75d28adcf') throw new Error('etcd-deploy was updated during this run; run it again');

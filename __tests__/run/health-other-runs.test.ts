@@ -27,7 +27,10 @@ const inspect = async (rows: readonly string[], run = healthRun({ hosts: '10.0.0
 
 it('a health check reads the run lock in the same SSH command that inspects the host', async () => {
   const { commands, otherRun } = await inspect([LOCKED])
-  expect(commands).toMatchObject([{ args: expect.arrayContaining(['/run/etcd-deploy/etcd.lock']) }])
+  expect(commands).toMatchObject([
+    { args: expect.arrayContaining(['/run/etcd-deploy/etcd.lock']) },
+    { label: 'read the last hour of the journal' },
+  ])
   expect(otherRun).toEqual({ operation: 'reboot' })
 })
 

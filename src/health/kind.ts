@@ -27,6 +27,7 @@ export type HealthKind =
   | 'no-tls'
   | 'peer-link'
   | 'raft'
+  | 'recent-outage'
   | 'recovered'
   | 'restarts'
   | 'restore-unfinished'

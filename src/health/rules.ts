@@ -14,6 +14,7 @@ import { NOT_DEFRAGMENTING } from './rules/defragmentation.js'
 import { ROOM_ON_DISK } from './rules/disk-space.js'
 import { FREE_DESCRIPTORS } from './rules/file-descriptors.js'
 import { NOT_FROZEN } from './rules/frozen.js'
+import { NO_RECENT_OUTAGE } from './rules/last-hour.js'
 import { WITHIN_MAX_LATENCY } from './rules/latency.js'
 import { STABLE_LEADER } from './rules/leader-changes.js'
 import { NO_MAINTENANCE } from './rules/maintenance.js'
@@ -51,6 +52,7 @@ export const HEALTH_RULES: readonly HealthRule[] = [
   FEW_FREE_PAGES,
   FAST_DISKS,
   NO_RECENT_RESTARTS,
+  NO_RECENT_OUTAGE,
   STARTS_AT_BOOT,
   CLOCKS_IN_SYNC,
   PEER_LINKS,

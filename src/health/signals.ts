@@ -17,6 +17,7 @@ import type { HostSignals } from './host-signals.js'
 import type { ReadLatency } from './latency.js'
 import type { MetricsAnswers } from './metrics-port.js'
 import type { Signal } from './signal.js'
+import type { MemberJournal } from './timeline.js'
 
 /** Where the signals were read: on the hosts as root, only at their metrics ports, or at `endpoints`. */
 export type SignalSource = 'hosts' | 'metrics' | 'endpoints'
@@ -37,6 +38,8 @@ export interface MetricsSignal extends MetricsRead, RaftTimeouts {
 /** The signals of one member, other than its answers to the probe. */
 export interface MemberSignals {
   readonly host?: Signal<HostSignals> | undefined
+  /** Absent in the gates and the final check of a change: a past outage must not block its repair. */
+  readonly journal?: Signal<MemberJournal> | undefined
   readonly certificates?: Signal<MemberPems> | undefined
   /** Absent if they are unknown. */
   readonly settings?: readonly EtcdFlag[] | undefined

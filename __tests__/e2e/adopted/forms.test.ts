@@ -9,7 +9,7 @@ import { type FormName, FORMS } from '../../../lab/layouts/lay-out.js'
 import { run } from '../../../lab/runner.js'
 import { longUnless } from '../../long.js'
 import { adopt, type Adopted, hostLines } from '../support/adopted.js'
-import { kindsOf } from '../support/findings.js'
+import { kindsOf, reportOf } from '../support/findings.js'
 import { initFor } from '../support/init.js'
 import { blankHosts, e2eLab, VERSION } from '../support/lab.js'
 import { shownLog } from '../support/shape.js'
@@ -56,7 +56,7 @@ const testForm = (name: FormName): void => {
     expect((await cluster.succeed('deploy')).outputs).toMatchObject({ ...same, changed: 'false' })
     const health = await cluster.succeed('health', NO_CA)
     expect(health.outputs).toMatchObject(same)
-    for (const said of [warnings, health.warnings]) {
+    for (const said of [warnings, reportOf(health).verdict?.notes ?? []]) {
       expect(said.join().includes('layout: own')).toBe(tls === undefined)
       expect(said.join()).not.toMatch(/local-http-listener|remove it where it is set/)
     }

@@ -5,6 +5,7 @@
 import { createSecureContext } from 'node:tls'
 import { describe, expect, test } from 'vitest'
 import { type ClusterUnderTest, compareWithClients } from '../../../campaign/client-experience.js'
+import { RESTARTED_ENTRY } from '../../../src/cluster/roll/history.js'
 import { type AtWork, clusterAtWork } from '../support/cluster-at-work.js'
 import { causesIn, diagnosisOf } from '../support/diagnosis.js'
 import { e2eLab, LATEST, missingIn, VERSION } from '../support/lab.js'
@@ -88,13 +89,23 @@ const withRoles = async (cluster: AtWork): Promise<Omit<Target, 'version' | 'che
   }
 }
 
-/** Restarts all members, so that the counters of etcd and systemd show nothing of an earlier fault. */
+/**
+ * Restarts all members, so that neither the counters of etcd and systemd nor the journals show an earlier
+ * fault. The audit entry marks this restart as planned.
+ */
 const resetCounters = async (cluster: AtWork): Promise<void> => {
   const { follower, otherFollower, leader } = await withRoles(cluster)
   // A leader would wait to transfer its leadership to a member that is stopping too.
   for (const host of [follower, otherFollower, leader]) await cluster.lab.on(host, 'systemctl stop etcd')
-  await cluster.onAll('systemctl start etcd')
+  await cluster.onAll(
+    `journalctl --sync && journalctl --rotate && rm -f /var/log/journal/*/*@*.journal* && systemctl start etcd &&
+    echo 'etcd: ${RESTARTED_ENTRY}' | systemd-cat -t etcd-deploy`,
+  )
 }
+
+/** The journals keep these for an hour, so no fix ends them. */
+const isAboutThePast = ({ kind, message }: Reported): boolean =>
+  kind === 'recent-outage' || (kind === 'leader-changes' && / elections between /.test(message))
 
 export const testFaults = <Id extends string>(
   faults: Readonly<Record<Id, Fault>>,
@@ -137,7 +148,8 @@ const verifyFault = async (fault: Fault, target: Target, injected: Injected): Pr
   } finally {
     await followAdvice(target, await command, fix)
   }
-  const remaining = async () => (await target.check('root', { 'health-timeout': '30s' })).findings
+  const remaining = async () =>
+    (await target.check('root', { 'health-timeout': '30s' })).findings.filter((one) => !isAboutThePast(one))
   await expect.poll(remaining, { ...SETTLE, message: 'findings after the fix' }).toEqual([])
 }
 
@@ -183,7 +195,8 @@ const mismatches = (
       .map((wanted) => `misses ${Object.values(wanted).join(' ')}`),
     ...findings
       .filter((found) => !required.some((wanted) => matches(wanted, found)))
-      .filter(({ kind }) => !fault.sideEffects?.includes(kind))
+      // Many injections stop members, so this warning is a true side effect. last-hour.test.ts tests its limits.
+      .filter(({ kind }) => kind !== 'recent-outage' && !fault.sideEffects?.includes(kind))
       .map((found) => `wrongly reports ${Object.values(found).join(' ')}`),
     ...(mode === 'diagnose' ? missingInDiagnosis(result, findings) : []),
     ...(expected.unchecked ?? [])

@@ -59,6 +59,12 @@ export const SERVICE_FAULTS = {
     sideEffects: ['down', 'leader', ...FAILING_REQUESTS],
   },
   hostOff: { title: 'A host is powered off', ...everywhere({ errors: ['down'] }) },
+  pastQuorumLoss: {
+    title: 'Two of three members were stopped, and run again',
+    ...onlyRoot('warnings', 'recent-outage'),
+    sideEffects: FAILING_REQUESTS,
+  },
+  pastPowerLoss: { title: 'All hosts lost power, and have booted', ...onlyRoot('warnings', 'recent-outage') },
   frozen: { title: 'A process is frozen', ...downBecause('frozen') },
   crashes: { title: 'A member keeps crashing, but is up now', ...onlyRoot('warnings', 'restarts') },
   cannotStart: {
@@ -321,6 +327,10 @@ export const PROBLEMS: Readonly<Record<string, readonly Fault[]>> = {
   'Deleted data files': [DISK_FAULTS.databaseDeleted, DISK_FAULTS.walDeleted],
   'Almost full disks': [DISK_FAULTS.noSpace, DISK_FAULTS.noInodes],
   'Recent crashes': [SERVICE_FAULTS.crashes],
+  'An outage in the [last hour](#what-a-check-remembers)': [
+    SERVICE_FAULTS.pastQuorumLoss,
+    SERVICE_FAULTS.pastPowerLoss,
+  ],
   'A unit that would not start at boot, or risky settings': [
     SERVICE_FAULTS.disabled,
     MISTAKES.wrongOwner,

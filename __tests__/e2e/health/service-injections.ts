@@ -29,6 +29,19 @@ export const SERVICE_INJECTIONS: Injections<keyof typeof SERVICE_FAULTS> = {
     return { fix: () => lab.command('boot', String(follower)) }
   },
 
+  pastQuorumLoss: async ({ lab, follower, otherFollower, leaderNow, onAll }) => {
+    for (const host of [follower, otherFollower]) await lab.on(host, 'systemctl stop etcd')
+    await expect.poll(leaderNow, SETTLE).toBe(0)
+    await onAll('systemctl start etcd')
+    return { hosts: 'any', says: /had no leader[^]*stopped from \d\d:/ }
+  },
+
+  pastPowerLoss: async ({ lab, hosts, onAll }) => {
+    for (const command of ['kill', 'boot']) await lab.command(command, ...hosts.map(String))
+    await onAll('systemctl start etcd')
+    return { hosts: 'any', says: /had no leader[^]*down without a shutdown/ }
+  },
+
   frozen: async ({ onFollower }) => {
     await onFollower('systemctl kill -s STOP etcd')
     return { says: /the restart operation/ }

@@ -20,7 +20,9 @@ export const causesIn = ({ findings }: Diagnosis): readonly string[] => findings
 
 /** Returns the causes, except those that a machine busy with other tests can produce. */
 export const lastingCausesIn = (diagnosis: Diagnosis): readonly string[] =>
-  causesIn(diagnosis).filter((kind) => !['slow-disk', 'slow-requests', 'leader-changes'].includes(kind))
+  causesIn(diagnosis).filter(
+    (kind) => !['slow-disk', 'slow-requests', 'leader-changes', 'recent-outage'].includes(kind),
+  )
 
 /** Counts the live keys under a prefix, and the bytes of their names and values, through etcd's own API. */
 export const countThroughApi = async (ask: Ask, prefix: string) => {

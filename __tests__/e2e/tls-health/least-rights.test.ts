@@ -34,6 +34,7 @@ const ON_HOST = [
   'data-missing',
   'disk-full',
   'frozen',
+  'recent-outage',
   'restarts',
   'settings',
   'slow-link',

@@ -18,6 +18,7 @@ import { parseRestoreTraces } from '../../../src/host/restore.js'
 import { parseAuditLine, parseServiceState } from '../../../src/host/service.js'
 import { parseMemberHistory } from '../../../src/host/start-history.js'
 import { parseHostSignals } from '../../../src/observe/health/host-signals.js'
+import { parseMemberJournal } from '../../../src/observe/health/journal.js'
 import { parseSelfReport } from '../../../src/observe/health/self-report.js'
 import { parseActivePeers, parseClusterVersion } from '../../../src/observe/loopback.js'
 import { diffLines } from '../../../src/plan/differences/text-diff.js'
@@ -31,6 +32,8 @@ import {
 import type { HostSession } from '../../../src/ssh/port.js'
 import { jsonFields } from '../../../src/text.js'
 import { desiredOf } from '../../etcd/desired.fixture.js'
+import { entry, journalOutput, powerLoss, stop } from '../../health/journal.fixture.js'
+import { verdictOn } from '../../health/signals.fixture.js'
 import { differs, type Parser } from '../parser.js'
 
 const desired = desiredOf()
@@ -56,6 +59,12 @@ const METRICS = [
 ].join('\n')
 
 export const HOST: readonly Parser[] = [
+  {
+    name: 'parseMemberJournal',
+    read: (text) =>
+      verdictOn({ members: [{ journal: parseMemberJournal(`since\t1\nread\n${text}`, 'etcd') }] }),
+    samples: [journalOutput([...powerLoss(60, 30), ...stop(120), entry(130, 'reverted')])],
+  },
   {
     name: 'parseHostSignals',
     read: (text) =>

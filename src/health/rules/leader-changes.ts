@@ -3,17 +3,23 @@ import { formatAge } from '../../time/format.js'
 import { diagnoseSlowness } from '../advice.js'
 import { findingAmong, isFrequent, metricsRule, MINUTE_MS, type MeasuredMember } from '../metrics.js'
 import type { HealthRule } from '../rule.js'
+import { electionBurst } from './last-hour.js'
 
 /** etcd's metrics only count the changes. Times and reasons are in the lines of raft (raft.go). */
 export const ON_TRANSFERS =
   'etcd also counts leadership transfers, as by a deploy, restart, reboot or defrag: in the journals, "became leader" has the time of each change, and "MsgTimeoutNow" just before it marks a transfer'
 
+const LEADER_CHANGES = 'the leader changes, and writes wait during each election'
+const LONGER_TIMEOUT = 'a longer --election-timeout in etcd-args outlasts short pauses'
+
+const ON_AVERAGE = 'On average since the members started, the leader rarely changes'
 const THREE_A_DAY_MS = 8 * 60 * MINUTE_MS
 
-export const STABLE_LEADER: HealthRule = metricsRule({
+const BY_METRICS = metricsRule({
   kind: 'leader-changes',
   title: 'The leader rarely changes',
   subject: 'leader changes',
+  narrowerTitles: { metrics: ON_AVERAGE, endpoints: ON_AVERAGE },
   evaluate: (members, { reportsPast }) =>
     findingAmong(
       members,
@@ -36,15 +42,32 @@ export const STABLE_LEADER: HealthRule = metricsRule({
               next: 'check that host for pauses, and its network for packet loss and a wrong MTU',
             }
           : {
-              cause: 'the leader changes, and writes wait during each election',
+              cause: LEADER_CHANGES,
               ...diagnoseSlowness(
-                (clause) =>
-                  `${ON_TRANSFERS}; for the others, ${clause}; a longer --election-timeout in etcd-args outlasts short pauses`,
+                (clause) => `${ON_TRANSFERS}; for the others, ${clause}; ${LONGER_TIMEOUT}`,
               ),
             }),
       }),
     ),
 })
+
+/** A long uptime hides a burst in the average of the metrics, so the journals take precedence. */
+export const STABLE_LEADER: HealthRule = {
+  ...BY_METRICS,
+  check: (input) => {
+    const [evaluation, evidence] = [BY_METRICS.check(input), electionBurst(input)]
+    if (evidence === undefined) return evaluation
+    const finding = {
+      kind: 'leader-changes',
+      severity: 'warning',
+      members: input.members.map(({ name }) => name),
+      cause: LEADER_CHANGES,
+      evidence,
+      ...diagnoseSlowness((clause) => `${clause}; ${LONGER_TIMEOUT}`),
+    } as const
+    return { findings: [finding], gaps: evaluation?.gaps ?? [] }
+  },
+}
 
 /** etcd also counts a change when a member loses its leader and then finds the same one again. */
 const hasSeenFewer = (

@@ -14,6 +14,7 @@ const DISRUPTION: Symptoms = {
     'term',
     'members',
     'recovered',
+    'recent-outage',
     'unchecked',
     'client-port',
     'leader-changes',

@@ -21,7 +21,8 @@ import { type Run, runFor } from '../run.js'
 
 /**
  * Adds the members' histories if their versions differ, or if `next`, the plan without histories, changes
- * versions or settings or removes a member. Otherwise it asks no host. `done` is the previous step of this run.
+ * versions or settings or removes a member. Otherwise it asks no host. `done` is the previous step of this
+ * run.
  */
 export const withHistories = async (
   observed: Observed,
@@ -126,8 +127,8 @@ const healthOf = (
   if (endpoint === undefined) return { findings: ['not checked: it is not in the member list'] }
   return {
     findings: findings
-      // That warning only says that the upgrade is unfinished.
-      .filter(({ kind }) => kind !== 'cluster-version')
+      // An unfinished upgrade and a past outage say nothing about the release. Crashes have their own column.
+      .filter(({ kind }) => kind !== 'cluster-version' && kind !== 'recent-outage')
       .filter(({ members }) => members.length === 0 || members.includes(member))
       .map(causeWithEvidence),
     latencyMs: endpoint.healthy ? endpoint.latencyMs : undefined,

@@ -19,6 +19,7 @@ import type { RunFiles } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { turnMarkerPath } from '../../host/turn-marker.js'
 import { type InspectedHost, inspectMemberHost } from '../../observe/health/host-signals.js'
+import { readMemberJournal } from '../../observe/health/journal.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskySettings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
@@ -80,7 +81,12 @@ const MAY_BE_DRAINED =
 const forcedStartWarning = (source: string): string =>
   `its service sets force-new-cluster in ${source}, so its next start removes all other members; delete that setting and run ${shell`systemctl daemon-reload`}; if members are already missing, the deploy operation then adds them again`
 
-const hostGaps = (gap: Gap): MemberSignals => ({ certificates: gap, settingRisks: gap, host: gap })
+const hostGaps = (gap: Gap): MemberSignals => ({
+  certificates: gap,
+  settingRisks: gap,
+  host: gap,
+  journal: gap,
+})
 
 /** The signals of a member in a mode that does not read hosts. */
 export const withoutHostSignals = (reason: string): MemberSignals => hostGaps(expectedGap(reason))
@@ -98,9 +104,13 @@ export const inspectRunningMembers = async (
   const reasons = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>
-      inspectMemberHost(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}).then(
-        (host) => ({
+      Promise.all([
+        inspectMemberHost(site, locks.size === 0 ? filesOfOtherRuns(desired, site) : {}),
+        readMemberJournal(site),
+      ]).then(
+        ([host, journal]) => ({
           ...host,
+          journal,
           pems: site.discovery?.pems ?? host.pems,
           ...runningWarnings(desired, host, site.discovery),
           settings: knownSettings(host, site.discovery?.config),
@@ -124,6 +134,7 @@ export const inspectRunningMembers = async (
             : expectedGap('the settings of etcd could not be read'),
         settingAdvice: host.advice,
         host: { ok: true, value: host.signals },
+        journal: host.journal,
         quota: quotaInSettings(host.settings),
         timeouts: host.settings && timeoutsInSettings(host.settings),
       }

@@ -1,0 +1,48 @@
+# Prints what the journal shows about a member's recent past. Read-only.
+# Arguments: service, for how many seconds an event is recent, then the IDs of systemd's messages to print.
+#
+# Each read starts at the newest entry and has a fixed limit, so a larger journal costs no more.
+
+unit=$1.service since=$(($(date +%s) - $2))
+shift 2
+printf 'since\t%s\n' "$since"
+matches=''
+for id; do matches="$matches MESSAGE_ID=$id"; done
+
+# The unit's starts and stops, and etcd-deploy's entries. Older ones are needed too: a power loss shows only
+# as a new boot ID after a start. Match only systemd and root, because other users could forge entries.
+# shellcheck disable=SC2086 # each match is one word
+entries=$(
+  { timeout 4 journalctl --no-pager --quiet --output=export --lines=400 _PID=1 _UID=0 "UNIT=$unit" $matches \
+    + _UID=0 SYSLOG_IDENTIFIER=etcd-deploy 2>/dev/null && printf '\nREAD=\n'; } | awk -F = -v since="$since" '
+    $1 == "READ" { print "read" }
+    $0 != "" { field[$1] = substr($0, length($1) + 2, 300) }
+    $0 == "" && field["_BOOT_ID"] != "" {
+      at = field["__REALTIME_TIMESTAMP"]
+      if (boot != "" && boot != field["_BOOT_ID"] && at / 1000000 >= since + 0 && ++boots <= 5) print "ended\t" boot
+      boot = field["_BOOT_ID"]
+      print "entry\t" at "\t" boot "\t" field["MESSAGE_ID"] "\t" field["JOB_RESULT"] "\t" field["MESSAGE"]
+      split("", field)
+    }'
+)
+printf '%s\n' "$entries"
+
+# The last entry of a boot is the last sign that the host was up.
+case $entries in *'
+ended'*)
+  for boot in $(printf '%s\n' "$entries" | sed -n 's/^ended.\([0-9a-f]*\)$/\1/p'); do
+    timeout 1 journalctl --no-pager --quiet --output=export --lines=1 "_BOOT_ID=$boot" 2>/dev/null |
+      awk -F = -v boot="$boot" '$1 == "__REALTIME_TIMESTAMP" { print "alive\t" boot "\t" $2 }'
+  done ;;
+esac
+
+# etcd's lines on leaders and alarms, then the time of the oldest line that was read.
+timeout 4 journalctl --no-pager --quiet --all --reverse --output=short-unix "_SYSTEMD_UNIT=$unit" 2>/dev/null |
+  awk -v since="$since" '
+    !/^[0-9]/ { next }
+    { oldest = $1 }
+    oldest + 0 < since + 0 || ++lines > 10000 { exit }
+    /raft\.node: |newRaft |became leader at|received MsgTimeoutNow|alarm [A-Z]* *raised|alarm disarmed|raising alarm/ {
+      print "line\t" substr($0, 1, 400)
+    }
+    END { if (oldest != "") print "oldest\t" oldest }'
