@@ -119,7 +119,7 @@ const readMaxSnapshotAge = (form: Form): number | undefined => {
     const rule = 'needs hosts instead of endpoints, because the snapshots are on the hosts'
     form.fault('max-snapshot-age', { value: '', rule, example: '' })
   }
-  return form.askOr('max-snapshot-age', durationUpTo(YEAR_MS, '26h'), undefined)
+  return form.askOr('max-snapshot-age', durationUpTo(YEAR_MS, '48h'), undefined)
 }
 
 /** Reports what a backup with `endpoints` lacks, and what it is asked for that only hosts can do. */
