@@ -38,6 +38,14 @@ updates:
       mermaid:
         patterns: ['*']
 
+  # The runner of the GitLab examples in tests.
+  - package-ecosystem: npm
+    directory: /script/gitlab
+    schedule:
+      interval: weekly
+    cooldown:
+      default-days: 7
+
   - package-ecosystem: github-actions
     directories: [/, /.github/actions/set-up]
     schedule:

@@ -19764,7 +19764,7 @@ const readMaxSnapshotAge = (form) => {
 		const rule = 'needs hosts instead of endpoints, because the snapshots are on the hosts';
 		form.fault('max-snapshot-age', { value: '', rule, example: '' });
 	}
-	return form.askOr('max-snapshot-age', (0,parse/* durationUpTo */.TH)(YEAR_MS, '26h'), undefined);
+	return form.askOr('max-snapshot-age', (0,parse/* durationUpTo */.TH)(YEAR_MS, '48h'), undefined);
 };
 const checkBackupByEndpoints = (form) => {
 	if (!form.isSet('snapshot-download')) {
@@ -42138,4 +42138,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a0b2826c2c7c677446d678cdef3529ea8dc669308e0646a7ffc9e9d75d28adcf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bbec17563cef340eeb59c9a7f897a484f7dc4845d6f9fe594c61bf8525ce668c') throw new Error('etcd-deploy was updated during this run; run it again');

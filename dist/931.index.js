@@ -757,4 +757,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a0b2826c2c7c677446d678cdef3529ea8dc669308e0646a7ffc9e9d75d28adcf') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'bbec17563cef340eeb59c9a7f897a484f7dc4845d6f9fe594c61bf8525ce668c') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -56,6 +56,7 @@ describe('the test shards that CI selects for a change', () => {
     ],
     [['src/health/rules.ts'], ['health', 'slow', 'tls-health']],
     [['action.yml'], ['bootstrap', 'compat', 'fleet']],
+    [['docs/other-ci.md'], ['gitlab']],
     [['docs/enable-tls.md'], ['adopted']],
     [['docs/hosts.md', '__tests__/plan/checks/checks.test.ts'], []],
     [['__tests__/e2e/roll/cancel.test.ts'], ['roll']],

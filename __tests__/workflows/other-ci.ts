@@ -14,7 +14,9 @@ export const otherCiBlock = (heading: string): { readonly section: string; reado
 interface GitLabJob {
   readonly extends?: string | readonly string[]
   readonly rules?: readonly object[]
+  readonly stage?: string
   readonly when?: string
+  readonly allow_failure?: boolean
   readonly hooks?: { readonly pre_get_sources_script: readonly string[] }
   readonly script?: readonly string[]
 }

@@ -301,6 +301,7 @@ describe.each([
   ['docs/examples/gitlab/fleet.yml', textOf('docs/examples/gitlab/fleet.yml'), undefined],
 ])('the GitLab pipeline %s', (name, text, section) => {
   const jobs = gitLabJobs(text)
+  const { stages = [] } = parse(text) as { stages?: readonly unknown[] }
   const deploys = jobs.filter(
     ({ operation, script }) => operation === 'deploy' || script.join().includes('etcd-deploy deploy'),
   )
@@ -314,7 +315,11 @@ describe.each([
   })
 
   it('has the approval that the table and its description state', () => {
-    const isManual = jobs.some(({ when }) => when === 'manual')
+    // By default, GitLab does not wait for a manual job.
+    const approval = jobs.findIndex((job) => job.when === 'manual' && job.allow_failure === false)
+    const isManual =
+      approval >= 0 &&
+      deploys.every((job) => stages.indexOf(job.stage) > stages.indexOf(jobs[approval]!.stage))
     expect(TABLE.get(name)).toBe(isManual ? 'Manual job' : 'None')
     expect(section ?? text.split('\nworkflow:')[0]).toMatch(MENTIONS_APPROVAL)
   })

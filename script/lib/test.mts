@@ -119,6 +119,8 @@ const runShards = (machine: Machine, shards: readonly Shard[]): void => {
   if (canRunAny && !setUp(machine, 'full')) return
   if (canRunAny && shards.some((shard) => MERMAID_SHARDS.includes(shard)))
     run('installing mermaid', ['script/setup', 'mermaid'])
+  if (machine.obstacle === undefined && shards.includes('gitlab'))
+    run('installing gitlab-ci-local', ['script/setup', 'gitlab'])
   for (const shard of shards) {
     if (shard === 'slow') withoutHosts(machine, shard, 'slow', 'bash')
     else withHosts(machine, shard, 'script/as-root', ...VITEST, '--project=e2e', folderOf(shard))
