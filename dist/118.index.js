@@ -3073,4 +3073,4 @@ function trailingBytesSeen(data) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'bbec17563cef340eeb59c9a7f897a484f7dc4845d6f9fe594c61bf8525ce668c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'ca928e40973bc66ac8c1e61578166d7cab773e38b8896004eda73ddc893ef486') throw new Error('etcd-deploy was updated during this run; run it again');

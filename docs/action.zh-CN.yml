@@ -185,7 +185,7 @@ inputs:
   reboot-when: >-
     `reboot` 重启哪些主机。`needed`：需要重启的主机，例如内核更新之后。设置了 `before-member` 时，在它执行之后才询问每台主机，因此可以在其中安装更新。`always`：所有主机。
   reboot-timeout: '`reboot` 等待一台主机关机并重新启动的最长时间。超时则本次运行停止。'
-  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。设为 `pull-request` 时，digest 取自已合并的拉取请求中的计划评论，前提是另一个人在该评论最后一次修改之后批准了它；这需要 `github-token`。
+  expect-plan: 已审批计划的 digest，来自输出 `plan-digest`。当前计划要做的工作与它不同时，会做出变更的操作将失败；删除的内容不会超出已审批的计划。在工作流中，空值会放行任何计划，因此请在表达式末尾加上 `|| 'missing'`。设为 `pull-request` 时，digest 取自已合并的拉取请求中的计划评论，前提是另一个人在该评论最后一次修改之后批准了它。计划操作设为 `pull-request` 时，如果该部署会拒绝现有的批准，计划就会失败。两者都需要 `github-token`。
 
   # 快照
   snapshot: '`deploy` 何时创建快照。`auto`：改变版本之前，以及增减成员之前。`always`：其他滚动更新之前也创建。`never`：不创建。'
@@ -197,7 +197,7 @@ inputs:
     age 公钥（`age1…`，每行一个）。runner 上的快照副本会用它们加密，从不以明文落盘，因此可以作为构件（artifact）上传。使用 `endpoints` 时，快照在加密之前保存在一个没有名字的临时文件中。在工作流中，空值表示不加密，因此请在表达式末尾加上 `|| 'missing'`。
   snapshot-verify: >-
     `digest`：校验快照是否完整送达。`restore`：另外在其主机上以低优先级恢复出一个临时成员，核对其数据与来源成员一致；需要能再容纳一份数据库的空间。
-  max-snapshot-age: 本集群在 `snapshot-dir` 中最新的完整快照超过此时长时，`health` 失败，例如 `26h`。默认不限制。
+  max-snapshot-age: 本集群在 `snapshot-dir` 中最新的完整快照超过此时长时，`health` 失败，例如 `48h`。默认不限制。
 
   # 恢复与销毁
   restore-from: >-

@@ -365,7 +365,8 @@ inputs:
       Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its current
       plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows any plan, so
       end the expression with `|| 'missing'`. With `pull-request`, the digest comes from the plan comment of the merged
-      pull request, if a second person approved after that comment was last changed. That needs `github-token`.
+      pull request, if a second person approved after that comment was last changed. A plan with `pull-request`
+      fails if that deploy would reject the existing approvals. Both need `github-token`.
 
   # Snapshots
   snapshot:
@@ -399,7 +400,7 @@ inputs:
       needs disk space for another copy of the database. Default: `digest`.
   max-snapshot-age:
     description: >-
-      Fails `health` if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `26h`.
+      Fails `health` if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example `48h`.
       There is no limit by default.
 
   # Restore and destroy

@@ -330,8 +330,8 @@ spec:
       description: Digest of an approved plan, from the `plan-digest` output. An operation that makes changes fails if its
         current plan has other work, and deletes no more than the approved plan. In a workflow, an empty value allows
         any plan, so end the expression with `|| 'missing'`. With `pull-request`, the digest comes from the plan comment
-        of the merged pull request, if a second person approved after that comment was last changed. That needs
-        `github-token`.
+        of the merged pull request, if a second person approved after that comment was last changed. A plan with
+        `pull-request` fails if that deploy would reject the existing approvals. Both need `github-token`.
       default: ""
     snapshot:
       description: "When `deploy` takes a snapshot. `auto` takes a snapshot before a version change and before members are
@@ -364,7 +364,7 @@ spec:
       default: ""
     max-snapshot-age:
       description: Fails `health` if the cluster's newest complete snapshot in `snapshot-dir` is older than this, for example
-        `26h`. There is no limit by default.
+        `48h`. There is no limit by default.
       default: ""
     restore-from:
       description: The snapshot to restore. Use `latest`, or a time such as `2026-12-24T03:00Z` for the newest snapshot up to
