@@ -97,3 +97,22 @@ describe("finding etcd's paths and ports in a start command", () => {
     ['an unrelated command', '/usr/bin/true'],
   ])('finds no etcd in %s', (_, exec) => expect(findPlaces(unit(exec))).toBeUndefined())
 })
+
+describe("a unit that mentions one of etcd's proxies", () => {
+  const DOCKER = '/usr/bin/docker run --name gateway quay.io/coreos/etcd:v3.5.30'
+
+  it.each([
+    ['/usr/bin/etcd gateway start --endpoints=a:2379'],
+    ['/usr/bin/etcd grpc-proxy start --data-dir=/var/lib/proxy'],
+    ['/usr/bin/etcd $ARGS', 'Environment="ARGS=gateway start"\n'],
+    ['/bin/sh -c "exec /usr/bin/etcd gateway start"'],
+    [`${DOCKER} /usr/local/bin/etcd grpc-proxy start`],
+  ])('is not a member if it runs %s', (exec, more = '') =>
+    expect(findPlaces(unit(exec, more))).toBeUndefined(),
+  )
+
+  it.each(['/usr/bin/etcd --name gateway', `${DOCKER} etcd --name gateway`])(
+    'is a member if it runs %s',
+    (exec) => expect(findPlaces(unit(exec))).toBeDefined(),
+  )
+})

@@ -153,6 +153,16 @@ describe('parsing the other etcd instances on a host', () => {
     ])
   })
 
+  it.each(['gateway', 'grpc-proxy'])('ignores a running etcd %s and its unit', (subcommand) => {
+    const unit = coded('[Service]\nEnvironmentFile=/etc/default/proxy\nExecStart=/usr/bin/etcd $ARGS\n')
+    expect(
+      parse(
+        ['foreign', '9', SERVICE, coded(`/usr/bin/etcd\0${subcommand}\0start\0`)],
+        ['dormant', 'etcd-main.service', '/etc/systemd/system/etcd-main.service', unit],
+      ),
+    ).toMatchObject({ foreignEtcd: [], dormantEtcd: [] })
+  })
+
   it('ignores an etcd --version process, which another run may have started', () => {
     expect(parse(['foreign', '9', SERVICE, coded('/opt/kube/bin/etcd\0--version\0')]).foreignEtcd).toEqual([])
   })

@@ -1,5 +1,11 @@
 import { assignmentsIn } from '../cluster/facts/environment-file.js'
-import type { DormantEtcdFact, EtcdStart, ForeignEtcdFact, UnexplainedData } from '../cluster/facts/etcds.js'
+import {
+  type DormantEtcdFact,
+  type EtcdStart,
+  type ForeignEtcdFact,
+  startsProxy,
+  type UnexplainedData,
+} from '../cluster/facts/etcds.js'
 import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
 import { splitOnce, withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
@@ -65,7 +71,7 @@ type Rows = readonly (readonly string[])[]
 /** Returns the rows that the script printed with this key, without the key. */
 type RowsByKey = (key: string) => Rows
 
-/** All etcds on a host, except the main process of our service. */
+/** All etcds on a host, except the main process of our service and running proxies. */
 export interface EtcdsFound {
   readonly foreignEtcd: readonly ForeignEtcdFact[]
   readonly dormantEtcd: readonly DormantEtcdFact[]
@@ -76,14 +82,14 @@ export interface EtcdsFound {
 
 /** Parses sh/facts/etcds.sh: other etcds, their data, a hidden unit, and searches that timed out. */
 export const parseEtcds = (all: RowsByKey): EtcdsFound => {
-  const foreignEtcd = parseRunningEtcds(all)
+  const running = parseRunningEtcds(all)
   const unsearched = [...new Set(all('unsearched').map(([what = '']) => what))]
   const hiddenUnit = all('hidden-unit')[0]?.[0]
   return {
     ...(hiddenUnit && { hiddenUnit }),
     ...(unsearched.length > 0 && { unsearched }),
-    foreignEtcd,
-    dormantEtcd: parseDormantEtcds(all, new Set(foreignEtcd.map(({ unit }) => unit))),
+    foreignEtcd: running.filter(({ argv }) => !startsProxy(argv)),
+    dormantEtcd: parseDormantEtcds(all, new Set(running.map(({ unit }) => unit))),
     foundData: all('found-data').map(([dir = '', pid = '0', command = '']) => ({
       dir,
       ...(Number(pid) > 0 ? { holder: { pid: Number(pid), command } } : {}),

@@ -138,6 +138,22 @@ timeout 60 sh -c 'until [ -f /tmp/mine/member/snap/db ]; do sleep 0.1; done'`)
     expect(log).not.toContain('/only-for-root')
   })
 
+  test('is not blocked by an etcd gateway, or by the static pod of a gRPC proxy', async () => {
+    await on(`mkdir -p /etc/kubernetes/manifests && cat >/etc/kubernetes/manifests/proxy.yaml <<END
+spec:
+  containers:
+  - command:
+    - etcd
+    - grpc-proxy
+    - start
+END
+systemd-run --quiet --unit=gateway /usr/local/bin/etcd gateway start --endpoints=127.0.0.1:2379
+timeout 60 sh -c 'until ss -Htln | grep -q :23790; do sleep 0.1; done'`)
+    const plan = await run({ ...inputs, operation: 'plan' })
+    expect(plan.exitCode, shownLog(plan)).toBe(0)
+    expect(plan.outputs['plan-kind']).toBe('bootstrap')
+  })
+
   test("is not blocked by a user's process that is merely named etcd", async () => {
     await on(`cp /bin/sleep /tmp/etcd && echo '/tmp/etcd 600' >/tmp/work && chmod 755 /tmp/etcd /tmp/work
 systemd-run --quiet --unit=somebody --uid=daemon sh /tmp/work && timeout 20 sh -c 'until pgrep -x etcd; do sleep 0.1; done'`)

@@ -49,3 +49,10 @@ export interface UnexplainedData {
   /** The process that has locked the database in it; absent if none has. */
   readonly holder?: { readonly pid: number; readonly command: string }
 }
+
+/**
+ * Checks whether a command line starts one of etcd's proxies, which are not members. The first argument
+ * selects them (server/etcdmain/main.go, Main). In a container's command line, the binary follows the image.
+ */
+export const startsProxy = ([, first = '', second = '']: readonly string[]): boolean =>
+  ['gateway', 'grpc-proxy'].includes(/(?:^|\/)etcd$/.test(first) ? second : first)

@@ -1,4 +1,4 @@
-import type { EtcdStart } from '../../cluster/facts/etcds.js'
+import { type EtcdStart, startsProxy } from '../../cluster/facts/etcds.js'
 import { tlsFilePaths, folderOf } from '../../cluster/places.js'
 import { memoizeByObject, resolveSettings, type Settings, settingsInConfig } from '../settings/settings.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
@@ -71,13 +71,14 @@ export const UNKNOWN_PLACES: EtcdPlaces = {
   configFile: '',
 }
 
-/** Returns the settings of an etcd found on a host. Undefined if its unit starts no etcd. */
+/** Returns the settings of an etcd found on a host. Undefined if its unit starts no etcd member. */
 export const startSettings = memoizeByObject((start: EtcdStart): Settings | undefined => {
   const { unitText, config, folder } = start
   const command = unitText === undefined ? start.argv : etcdCommand(parseExecStart(unitText) ?? [])
   if (command === undefined) return undefined
   const values = new Map(Object.entries({ ...unitVariables(unitText ?? ''), ...start.variables }))
   const argv = command.flatMap((word) => expandVariables(word, values))
+  if (startsProxy(argv)) return undefined
   const variables = [...values].map(([name, value]) => ({ name, value, source: name }))
   if (config !== undefined) {
     // The host has found the file, even if the command line shows it only through an unknown variable.

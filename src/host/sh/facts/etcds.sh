@@ -196,12 +196,15 @@ fi
 # If our own unit is stopped, check its directories too: they may differ from those in the inputs.
 [ "$pid" -ne 0 ] || [ ! -f "$unit" ] || found_dirs "$service.service" / <"$unit"
 
-# Find etcd's static pods, where kubeadm, OpenShift and RKE2 keep their manifests.
+# Find etcd's static pods, where kubeadm, OpenShift and RKE2 keep their manifests. A proxy is no member.
+found_in() { printf '%s\n' "$found_text" | grep -qE -e "$1"; } # PATTERN
+found_item() { found_in "^[[:space:]]*-[[:space:]]+\"?$1\"?[[:space:]]*\$"; } # PATTERN of an item in a YAML list
 for found in /etc/kubernetes/manifests/*.yaml /etc/kubernetes/manifests/*.yml /etc/kubernetes/manifests/*.json \
   /var/lib/rancher/rke2/agent/pod-manifests/etcd*.yaml; do
   [ -f "$found" ] || continue
   found_text=$(head -c 131072 -- "$found")
-  printf '%s\n' "$found_text" | grep -qE -e '--(listen-peer-urls|initial-advertise-peer-urls)[=[:space:]]' -e '^[[:space:]]*-[[:space:]]+"?(/[^[:space:]]*/)?etcd"?[[:space:]]*$' || continue
+  found_in '--(listen-peer-urls|initial-advertise-peer-urls)[=[:space:]]' ||
+    { found_item '(/[^[:space:]]*/)?etcd' && ! found_item '(gateway|grpc-proxy)'; } || continue
   found_lines=$(printf '%s\n' "$found_text" | grep -oE -e "--($found_flags)=[^[:space:]\"']+" | head -n 64)
   say manifest "$found" "$(printf '%s\n' "$found_lines" | found_coded)"
   printf '%s\n' "$found_lines" | found_dirs "$found" ''
