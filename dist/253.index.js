@@ -13001,4 +13001,4 @@ function dist_isCryptoKey(key) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'ca928e40973bc66ac8c1e61578166d7cab773e38b8896004eda73ddc893ef486') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '1ee8c66b1a685a264ff4bcf5b8fa7e6937c4b7ac4a4aff9edad79de6fd354f2f') throw new Error('etcd-deploy was updated during this run; run it again');

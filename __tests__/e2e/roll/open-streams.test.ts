@@ -1,5 +1,7 @@
 import { once } from 'node:events'
-import { connect } from 'node:http2'
+import { type ClientHttp2Session, connect } from 'node:http2'
+import { connect as connectTcp } from 'node:net'
+import { Duplex, PassThrough } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -18,9 +20,52 @@ const PATIENTLY = { timeout: 60_000, interval: 100 }
 /** A gRPC frame with a WatchRequest that creates a watch on the key "k". */
 const CREATE_WATCH = Buffer.from([0, 0, 0, 0, 5, 0x0a, 3, 0x0a, 1, 0x6b])
 
+/** A gRPC frame with a RangeRequest for the keys from "q" to "r". */
+const READ_LARGE_KEYS = Buffer.from([0, 0, 0, 0, 6, 0x0a, 1, 0x71, 0x12, 1, 0x72])
+const LARGE = { keys: 8, bytes: 1_000_000 }
+
 const RECORD_EXITS = `mkdir /run/systemd/system/etcd.service.d
 printf '[Service]\\nExecStopPost=+/bin/sh -c "echo $$SERVICE_RESULT >>/run/ended"\\n' >/run/systemd/system/etcd.service.d/record.conf
 systemctl daemon-reload`
+
+const call = (session: ClientHttp2Session, path: string) =>
+  session
+    .request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc', te: 'trailers' })
+    .on('error', () => {})
+
+const watchOn = async (session: ClientHttp2Session): Promise<void> => {
+  const stream = call(session, '/etcdserverpb.Watch/Watch')
+  stream.write(CREATE_WATCH)
+  await once(stream, 'data')
+}
+
+/** Opens a session whose TCP connection the test can stop reading, like a link that is too slow. */
+const openSession = async ({ client }: AtWork, host: string, window: number) => {
+  const tcp = connectTcp(2379, host).on('error', () => link.destroy())
+  const readable = tcp.pipe(new PassThrough())
+  const link = Duplex.from({ readable, writable: tcp })
+  const createConnection = () => connectTls({ ...client, host, socket: link, ALPNProtocols: ['h2'] })
+  const session = connect(`https://${host}:2379`, {
+    createConnection,
+    settings: { initialWindowSize: window },
+  })
+  onTestFinished(() => session.destroy())
+  await once(
+    session.on('error', () => {}),
+    'connect',
+  )
+  session.setLocalWindowSize(window)
+  return { session, stall: () => tcp.unpipe(readable), resume: () => tcp.pipe(readable) }
+}
+
+/** Restarts a member as a run does. Returns a second after etcd has begun to stop; `done` follows its start. */
+const beginRestart = async ({ lab, addresses }: AtWork, host: number) => {
+  const args = ['etcd', '/var/lib/etcd-deploy/etcd', '', '127.0.0.1', '2381']
+  const done = lab.command('exec', String(host), '--', 'sh', '-c', sh['restart-service'], 'sh', ...args)
+  await expect.poll(() => lab.on(host, `ss -Hltn src ${addresses[host - 1]}:2379`), PATIENTLY).toBe('')
+  await sleep(1000)
+  return { done }
+}
 
 /** Opens a watch. `ending` is `reset` if its connection is reset, and `ended` if etcd closes it. */
 const openWatch = async ({ client }: AtWork, address: string) => {
@@ -33,15 +78,7 @@ const openWatch = async ({ client }: AtWork, address: string) => {
   })
   const session = connect(`https://${address}:2379`, { createConnection: () => socket }).on('error', () => {})
   onTestFinished(() => session.destroy())
-  const stream = session.request({
-    ':method': 'POST',
-    ':path': '/etcdserverpb.Watch/Watch',
-    'content-type': 'application/grpc',
-    te: 'trailers',
-  })
-  stream.write(CREATE_WATCH)
-  await once(stream, 'data')
-  stream.on('error', () => {})
+  await watchOn(session)
   return { ending }
 }
 
@@ -92,24 +129,48 @@ for (const version of RELEASES.filter((one) => !missing.includes(one)))
       const contenders = { key: base64('slow/'), range_end: base64('slow0'), count_only: true }
       await expect.poll(async () => (await other!('/v3/kv/range', contenders))['count'], PATIENTLY).toBe('2')
 
-      const args = ['etcd', '/var/lib/etcd-deploy/etcd', '', '127.0.0.1', '2381']
-      const restart = lab.command(
-        'exec',
-        String(host),
-        '--',
-        'sh',
-        '-c',
-        sh['restart-service'],
-        'sh',
-        ...args,
-      )
-      await expect.poll(() => lab.on(host, `ss -Hltn src ${addresses[host - 1]}:2379`), PATIENTLY).toBe('')
-      await sleep(1000)
+      const restart = await beginRestart(cluster, host)
       await other!('/v3/lock/unlock', { key })
 
       expect(await waiting).toHaveProperty('key')
       expect(await ending).toBe('reset')
-      await restart
+      await restart.done
       expect(await lab.on(host, 'cat /run/ended')).toBe('success\n')
+    })
+
+    test.for([
+      ['waits in the send queue of a connection with a watch', 'link'],
+      ["is held back by its client's flow control", 'reader'],
+    ] as const)('first delivers a large answer that %s', async ([, slow]) => {
+      const host = (await cluster.leaderNow()) === 1 ? 2 : 1
+      const address = cluster.addresses[host - 1]!
+      const { ask, close } = memberGateway(address, cluster.client, { timeoutMs: 60_000 })
+      await expect.poll(() => ask('/v3/kv/range', { key: base64('q') }), PATIENTLY).toBeDefined()
+      for (let key = 0; key < LARGE.keys; key++)
+        await ask('/v3/kv/put', { key: base64(`q${key}`), value: base64('x'.repeat(LARGE.bytes)) })
+      close()
+
+      const { session, stall, resume } = await openSession(
+        cluster,
+        address,
+        slow === 'link' ? 2 ** 30 : 65_535,
+      )
+      await (slow === 'link' ? watchOn(session) : openWatch(cluster, address))
+      const answer = call(session, '/etcdserverpb.KV/Range').end(READ_LARGE_KEYS)
+      const status = new Promise((resolve) => {
+        answer
+          .on('trailers', (trailers) => resolve(trailers['grpc-status']))
+          .on('close', () => resolve('cut off'))
+      })
+      await once(answer, 'readable')
+      if (slow === 'link') stall()
+
+      const restart = await beginRestart(cluster, host)
+      let received = 0
+      answer.on('data', (piece: Buffer) => (received += piece.length)).resume()
+      if (slow === 'link') resume()
+      expect(await status).toBe('0')
+      await expect.poll(() => received, PATIENTLY).toBeGreaterThan(LARGE.keys * LARGE.bytes)
+      await restart.done
     })
   })

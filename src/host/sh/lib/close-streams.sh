@@ -8,38 +8,91 @@
 # after either kind of cut, and etcd goes on with its normal shutdown. Some releases, such as 3.5.16, cut off
 # all requests at once (server/embed/serve.go, serve).
 #
-# Nothing is closed unless the metrics show that every other request was answered. They are served until the
-# wait is over. Without them, CAP_NET_ADMIN or CONFIG_INET_DIAG_DESTROY, etcd waits as usual.
+# Nothing is closed unless the metrics show that every other request was answered, and the sockets show that
+# the answers were delivered. The metrics are served until the wait is over. Without them, CAP_NET_ADMIN or
+# CONFIG_INET_DIAG_DESTROY, etcd waits as usual.
 
 . lib/metrics-page.sh
 
-# Prints ADDRESS:PORT for each TCP listener of the process whose /proc directory is the current one.
-own_listeners() {
+# Prints the local ADDRESS:PORT of each TCP socket of the process whose /proc directory is the current one.
+own_sockets() { # STATE
   # shellcheck disable=SC2012 # one process for all links
-  { ls -l fd; ss -Htne state listening; } | awk '
+  { ls -l fd; ss -Htne state "$1"; } | awk '
     $NF ~ /^socket:/ { own[$NF] = 1 }
     match($0, /ino:[0-9]+/) && ("socket:[" substr($0, RSTART + 4, RLENGTH - 4) "]") in own { printf " %s ", $3 }'
 }
 
-# Reads the metrics on stdin. Exits with 0 if only endless streams are open, with 1 if another request is, and
-# with 2 if the page is incomplete. Writes through the v2 API count only as pending proposals.
-only_streams_left() {
-  awk '
-    /grpc_method="(Watch|LeaseKeepAlive|Observe)"/ { next }
-    /^grpc_server_started_total/ { requests += $NF; counted = 1 }
-    /^grpc_server_handled_total/ { requests -= $NF }
+# Reads a sample on stdin: the metrics, then the output of `ss -i`. Exits with 0 if only endless streams are
+# open, with 1 if another request may be, and with 2 if the metrics are incomplete. Writes through the v2 API
+# count only as pending proposals.
+#
+# A stopping etcd ends each connection once it has nothing more to send there. So if connections outnumber
+# streams, one may still wait for an answer. The JSON gateway's connection to etcd itself does not count.
+#
+# 3.6.0 to 3.6.5 export the gRPC counters of only one client listener (server/etcdserver/api/v3rpc/grpc.go,
+# Server). Their own total of requests covers all listeners, and so shows whether some are missing.
+only_streams_left() { # [ETCD'S OWN SOCKETS]
+  awk -v own="${1-}" '
+    /^grpc_server_(started|handled)_total/ {
+      change = /^grpc_server_started/ ? $NF : -$NF
+      if (/grpc_method="(Watch|LeaseKeepAlive|Observe)"/) streams += change; else requests += change
+    }
+    /^grpc_server_started_total/ { uncounted -= $NF; counted = 1 }
+    /^etcd_server_client_requests_total/ { uncounted += $NF }
+    /^etcd_server_version.*"3\.6\.[0-5]["-]/ { counts_one_listener = 1 }
+    /^etcd_debugging_store_watchers / { streams += $NF }
     /^etcd_server_proposals_pending / { proposals = $NF + 0 }
     /^process_/ { complete = counted }
-    END { exit !complete ? 2 : (requests != 0 || proposals != 0) }'
+    /^[0-9]/ { sub(/.*:/, ":", $4); if (!index(own, $4 " ")) connections++ }
+    END {
+      if (!complete) exit 2
+      exit requests != 0 || proposals != 0 || connections > streams || (counts_one_listener && uncounted != 0)
+    }'
 }
 
+# Succeeds if no answer is in transit. etcd counts a request as handled before it sends the answer, and keeps
+# what the socket or the HTTP/2 flow control of the client does not accept yet. So an empty send queue proves
+# nothing, and a busy watch may never have one. Two samples must show that:
+# - clients have acknowledged all that was written by the first sample;
+# - no send queue holds half of the initial flow control window, which is 64 KiB;
+# - the connections have carried no more than the messages that etcd has encoded in between. The JSON gateway
+#   sends each message twice, the second time in base64 and with field names. Pings are ignored.
+# An answer that does not move at all is invisible here, and only the count of connections can reveal it.
+answers_delivered() { # EARLIER LATER
+  printf '%s\n' "$1" later "$2" | awk '
+    function counter(name) { return match($0, " " name ":[0-9]+") ? substr($0, RSTART + length(name) + 2) + 0 : 0 }
+    $0 == "later" { later = 1; encoded = -encoded }
+    /^etcd_network_client_grpc_sent_bytes_total / { encoded += 3 * $NF }
+    /^grpc_server_msg_sent_total/ { encoded += 400 * $NF }
+    /^[0-9]/ { queued = $2 + 0; socket = $3 " " $4 }
+    /^\t/ {
+      acked = counter("bytes_acked")
+      total = acked + queued + counter("bytes_received")
+      if (!later) { written[socket] = acked + queued; earlier[socket] = total; next }
+      if (acked < written[socket] || queued >= 32768) in_transit = 1
+      if (total - earlier[socket] > 1024) carried += total - earlier[socket]
+    }
+    END { exit in_transit || carried > encoded }'
+}
+
+each_connection() { # OPTION LISTENER...: runs ss with the option on the connections of the listeners
+  option=$1
+  shift
+  for listener; do
+    case $listener in 0.0.0.0:* | '[::]:'*) listener="*:${listener##*:}" ;; esac
+    [ -e exe ] && ss "$option" -Htn state established src "$listener" || return
+  done
+}
+
+# shellcheck disable=SC2086 # lists of listeners
 close_streams_once_idle() (
   exec </dev/null >/dev/null 2>&1
   # Work inside /proc/PID, which stays tied to this process even if its PID is reused.
-  cd "/proc/$1" && listeners=$(own_listeners) || exit 0
+  cd "/proc/$1" && listeners=$(own_sockets listening) || exit 0
   case $listeners in *":$3 "*) ;; *) exit 0 ;; esac
+  own=$(own_sockets established)
   set -f
-  tries=0
+  tries=0 earlier=''
   while [ $((tries += 1)) -le 100 ] && sleep 0.05 && [ -e exe ]; do
     heard=$(ss -Htn state listening) || break
     # etcd stops its listeners one after the other.
@@ -48,14 +101,17 @@ close_streams_once_idle() (
       case $heard in *" $listener "*) open="$open $listener" ;; *) closed="$closed $listener" ;; esac
     done
     [ -n "$closed" ] || continue
-    metrics_page "$2" "$3" | only_streams_left
+    # Samples must be further apart than the pauses in a transfer. Taking them counts toward that time.
+    sleep 0.15 &
+    sample=$(metrics_page "$2" "$3"; each_connection -i $closed) || break
+    printf '%s\n' "$sample" | only_streams_left "$own"
     case $? in 0) ;; 1) continue ;; *) break ;; esac
-    # A request counts as answered before its response has reached the client.
-    sleep 0.3
-    for listener in $closed; do
-      case $listener in 0.0.0.0:* | '[::]:'*) listener="*:${listener##*:}" ;; esac
-      [ ! -e exe ] || ss -K -Htn state established src "$listener"
-    done
-    listeners=$open
+    if [ -n "$earlier" ] && answers_delivered "$earlier" "$sample"; then
+      each_connection -K $closed
+      listeners=$open earlier=''
+    else
+      earlier=$sample
+      wait
+    fi
   done &
 )
