@@ -256,6 +256,15 @@ test('README.md: the upgrade job applies only the approved plan', async () => {
   expect(again.action!.outputs).toMatchObject({ failure: '', 'plan-kind': 'none' })
 })
 
+test('docs/upgrading.md: the downgrade example returns to the previous minor version', async () => {
+  setInClusterFile('version', NEWER)
+  await paste('etcd-deploy deploy production --soak 0s')
+  const downgrade = blocksOf('docs/upgrading.md', 'sh').find((text) => text.includes('--allow-downgrade'))!
+  await paste(downgrade.replace(/\d+\.\d+\.\d+/, RECOMMENDED))
+  setInClusterFile('version', RECOMMENDED)
+  expect(await statusOutputs()).toMatchObject({ healthy: 'true', version: RECOMMENDED })
+})
+
 // The remaining tests come last, because the README's jobs cannot manage the cluster after them.
 
 test('docs/ca-rotation.md: the examples replace a CA whose key is lost, and the CLI then finds the new key', async () => {
