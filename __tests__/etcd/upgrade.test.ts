@@ -24,21 +24,7 @@ describe('the upgrade check allows', () => {
     [['3.4.10'], '3.5.16', true, [/none can downgrade/, /3\.4\.27/, /3\.4\.22 or later/, /authentication/]],
     [['3.5.33'], '3.6.14', true, [/none can downgrade to 3\.5/, /v2 API/]],
     [['3.5.26'], '3.6.5', true, [/none can downgrade/, /3\.5\.32 or later on all/, /v2 API/]],
-    [['3.6.11'], '3.7.0', true, [/none can downgrade to 3\.6/, /before-37/]],
-    [
-      ['3.6.14'],
-      '3.7.1',
-      true,
-      [/none can downgrade to 3\.6/, /not start on 3\.7 before it has taken a raft snapshot/],
-    ],
-    [
-      ['3.6.14'],
-      '3.7.3',
-      true,
-      [/none can downgrade to 3\.6/, /continue only if every member has logged "saved snapshot"/],
-    ],
-    // These releases can read what 3.5 left in the WAL.
-    [['3.6.14'], '3.7.4', true, [/none can downgrade to 3\.6/]],
+    [['3.6.11'], '3.7.0', true, [/none can downgrade to 3\.6/]],
     [['3.6.11'], '3.7.10', true, [/none can downgrade to 3\.6/]],
     // An interrupted upgrade continues.
     [['3.6.14', '3.5.33', '3.5.33'], '3.6.14', true, [/none can downgrade/, /v2 API/]],

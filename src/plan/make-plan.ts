@@ -196,14 +196,16 @@ const refusalOfLaterStep = (refusal: BlockedPlan, before: Steps): BlockedPlan =>
 /** Returns the first step's plan. If more follow, it gets all `steps` and a joint summary. */
 const joinSteps = ([first, ...following]: Steps): ReadyPlan => {
   const { brief, followedBy = [], ...plan } = first.plan
-  const summaries = [plan.summary, ...followedBy]
+  // The summary of a step names the waypoints that follow it, as if all members reached them.
+  const isStaged = following.some((step) => step.plan.rollout)
+  const summaries = [plan.summary, ...(isStaged ? [] : followedBy)]
   const steps = following.map(({ plan, target }, index) => {
     const previous = (following[index - 1] ?? first).target
-    // The summary of a step names the waypoints that follow it.
     const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target))
     const summary =
       isNamed && !plan.rollout ? describeWaypoint(previous, target) : (plan.brief ?? plan.summary)
-    if (!isNamed) summaries.push(summary, ...(plan.followedBy ?? []))
+    if (isStaged) summaries.push(summary)
+    else if (!isNamed) summaries.push(summary, ...(plan.followedBy ?? []))
     return { ...firstStep(plan, target), summary }
   })
   return {

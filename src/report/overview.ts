@@ -31,6 +31,11 @@ export const effectsOnClients = (plan: ReadyShown): readonly string[] =>
       hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'),
       'each restart closes the connections to that member',
     ),
+    ...when(
+      hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
+        stepsIn(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1),
+      'a leadership transfer can make writes in progress fail or time out, so clients must retry',
+    ),
     ...[plan, ...stepsIn(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
   ])
 

@@ -168,3 +168,26 @@ describe('the advice for returning to 3.4', () => {
     expect(releaseFindings('3.4.23', { minor: '3.4' })[0]?.next).toContain('3.4.45')
   })
 })
+
+it('a flag that replaces an experimental one is advised for after a stop at 3.6, which has both', () => {
+  const [old, gate] = [
+    { name: 'experimental-initial-corrupt-check', value: 'true' },
+    { name: 'feature-gates', value: 'InitialCorruptCheck=true' },
+  ]
+  const [refusal, ...others] = findingsOf(makePlan(asking('3.7.1', [gate]), all('3.5.16'), options))
+  expect([refusal?.advice, others]).toEqual([
+    { set: { version: '3.6.15' }, asBefore: ['etcd-args'], isFirst: true },
+    [],
+  ])
+  expect(refusal?.next).not.toContain('leave it out')
+  expect(makePlan(asking('3.6.15', [old]), all('3.5.16'), options).kind).toBe('ready')
+  expect(makePlan(asking('3.7.1', [gate]), all('3.6.15'), options).kind).toBe('ready')
+})
+
+it('an upgrade to 3.5 mentions the new freelist type, unless etcd-args sets one', () => {
+  const notesWith = (...args: EtcdFlag[]) =>
+    readyOf(makePlan(asking('3.5.33', args), all('3.4.23'), options)).notes
+  const freelist = expect.stringContaining('freelist')
+  expect(notesWith()).toContainEqual(freelist)
+  expect(notesWith({ name: 'backend-bbolt-freelist-type', value: 'array' })).not.toContainEqual(freelist)
+})

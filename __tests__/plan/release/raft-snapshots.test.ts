@@ -7,9 +7,11 @@ import { computeClusterId } from '../../../src/etcd/storage/data.js'
 import { judgeTrust } from '../../../src/plan/certificates/trust.js'
 import { memberChange } from '../../../src/plan/change/member.js'
 import { planRun } from '../../../src/plan/make-plan.js'
-import type { Plan } from '../../../src/plan/plan.js'
+import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { snapshotObstacle, limitChangesUntilRaftSnapshots } from '../../../src/plan/release/raft-snapshots.js'
+import { membersIn } from '../../../src/plan/stage.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { running } from '../change/worlds.js'
 import { expectWording } from '../findings.js'
 import { planOf, rows, stopped, toldBy, worldOf } from '../members/worlds.js'
 import * as w from '../world.js'
@@ -102,6 +104,30 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
     expect(findingsOf(to('3.6.14'))).toEqual([])
     expect(toldBy(to('3.6.14'))).toContain('late-save-snapshots: 1 2 3')
     expect(toldBy(to('3.7.1')).filter((line) => line.includes('save'))).toEqual([])
+  })
+
+  const to37 = (version: string): Partial<Desired> => ({ release: { ...w.desired.release, version } })
+  const oldLogNotes = (plan: Plan): readonly string[] =>
+    stepsIn(readyOf(plan)).flatMap(({ notes = [] }) => notes.filter((note) => note.includes('before-37')))
+
+  it.each([
+    ['3.7.1', [ALL]],
+    ['3.7.4', []],
+  ])('before an upgrade to %s only if that cannot read the log of 3.5', (version, stages) => {
+    const plan = planOf(three([RIGHT]), to37(version))
+    expect([toldBy(plan).filter((line) => line.includes('save')), oldLogNotes(plan)]).toEqual([stages, []])
+  })
+
+  it('not before 3.7 if the same run has lowered snapshot-count, and asks for no check either', () => {
+    const plan = planOf(running('3.5.33', '3.5.33', '3.5.33'), to37('3.7.1'))
+    expect([membersIn(allStages(readyOf(plan)), 'save-snapshots'), oldLogNotes(plan)]).toEqual([[], []])
+  })
+
+  it('or mentions the log of 3.5 if an old etcdctl cannot', () => {
+    const { binaries } = w.runningHost(w.members[0]!)
+    const world = three([{ binaries: { ...binaries, etcdctl: { sha256: 'old', version: '3.5.33' } } }])
+    const plan = planOf(world, to37('3.7.1'))
+    expect([membersIn(readyOf(plan).stages, 'save-snapshots'), oldLogNotes(plan).length]).toEqual([[], 1])
   })
 
   it.each<[string, Observed]>([

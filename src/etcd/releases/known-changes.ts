@@ -60,6 +60,14 @@ export const KNOWN_CHANGES: readonly KnownChange[] = [
     source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
   },
   {
+    since: ['3.5.0'],
+    shownIn: 'notes',
+    effect:
+      'the default of `--backend-bbolt-freelist-type` is `map` instead of `array`, with which the database file can grow larger',
+    only: ifUnset('backend-bbolt-freelist-type'),
+    source: 'etcd --help of 3.4.23 and 3.5.33; gardener/etcd-druid issue 1373',
+  },
+  {
     since: ['3.6.0'],
     shownIn: 'warnings',
     effect:

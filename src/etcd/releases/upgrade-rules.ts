@@ -94,7 +94,7 @@ export const BEST_PATCH: Readonly<Record<string, string>> = {
 export interface OldLog {
   /** The first patch that can read these entries. Absent if none can. */
   readonly readSince?: string
-  /** The warning in the plan. Absent if the plan can check for such entries. */
+  /** The note in a plan that cannot make members save a raft snapshot. Absent if it can check the log. */
   readonly warning?: string
 }
 
@@ -153,9 +153,7 @@ export const HOPS: readonly Hop[] = [
     oldLog: {
       readSince: '3.7.4',
       warning:
-        'a member that ever ran 3.5 does not start on 3.7 before it has taken a raft snapshot on 3.6, as 3.7.0 to 3.7.3 cannot read what 3.5 ' +
-        'left in its log ("unmarshal should never fail"): continue only if every member has logged ' +
-        '"saved snapshot" since it runs 3.6, or else see docs/upgrading.md#before-37',
+        'a member that has saved no raft snapshot since it ran 3.5 does not start on 3.7.0 to 3.7.3, and is rolled back: see docs/upgrading.md#before-37',
     },
     source:
       'etcd.io docs/v3.7/upgrades/upgrade_3_7; etcd pull requests 16966, 21263; seen with 3.5.33, 3.6.14, 3.7.1; server/internal/legacyv2 of 3.7.4',

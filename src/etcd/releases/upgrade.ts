@@ -14,7 +14,7 @@ import type { AdvisedRun } from '../../failure.js'
 import { unknownFlags } from '../flags/check-flag.js'
 import { pinnedDigest } from './release.js'
 import { SNAPSHOT_COUNT } from './upgrade-flags.js'
-import { HOPS, BEST_PATCH, oldLogObstacle, BAD_RELEASES, type Hop } from './upgrade-rules.js'
+import { HOPS, BEST_PATCH, BAD_RELEASES, type Hop } from './upgrade-rules.js'
 
 /** The release that a member serves now. */
 export interface MemberVersion {
@@ -367,20 +367,16 @@ const minorUpgradeNotes = (
   to: string,
   old: readonly MemberVersion[],
   { authentication }: UpgradeFacts,
-): readonly string[] => {
-  const log = oldLogObstacle(hop, to)?.warning
-  return [
-    pointOfNoReturn(to),
-    ...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
-    ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
-    ...(log === undefined ? [] : [log]),
-    ...(hop.from === '3.4' && authentication === undefined
-      ? [
-          'no member reported whether authentication is enabled: it must be off, because 3.4 and 3.5 cannot run side by side with it',
-        ]
-      : []),
-  ]
-}
+): readonly string[] => [
+  pointOfNoReturn(to),
+  ...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
+  ...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
+  ...(hop.from === '3.4' && authentication === undefined
+    ? [
+        'no member reported whether authentication is enabled: it must be off, because 3.4 and 3.5 cannot run side by side with it',
+      ]
+    : []),
+]
 
 const refuseUpgrade = (reason: string, next: string): UpgradeRefusal => ({
   ok: false,

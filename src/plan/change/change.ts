@@ -28,6 +28,7 @@ import {
   type Finding,
   type PlanOptions,
   type Rollout,
+  type UpgradePlan,
 } from '../plan.js'
 import {
   enablingFindings,
@@ -35,7 +36,11 @@ import {
   revivedSettingWarnings,
   untranslatedFlagFindings,
 } from '../release/downgrade.js'
-import { limitChangesUntilRaftSnapshots, type WhileSnapshotsWait } from '../release/raft-snapshots.js'
+import {
+  limitChangesUntilRaftSnapshots,
+  oldLogPrecaution,
+  type WhileSnapshotsWait,
+} from '../release/raft-snapshots.js'
 import {
   changesVersion,
   laterFindings,
@@ -324,7 +329,7 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
   const units = plannedUnits(changes)
   const common = {
     clusterId: clusterId || undefined,
-    ...notesAndWarnings(change, stages),
+    ...notesAndWarnings(change, stages, upgrade),
     caStep: desired.certificates.caChange?.step,
     ...(rollout && { rollout }),
   }
@@ -359,13 +364,16 @@ const planAllowedChange = (change: Assessment): ReadyPlan => {
 const notesAndWarnings = (
   change: Assessment,
   stages: readonly Stage[],
+  upgrade: UpgradePlan | undefined,
 ): Pick<ReadyPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change
   const ours = changes.flatMap(({ member, override }) => (override ? [] : member))
   const environment = environmentRemarks({ ...desired, members: ours }, observed)
   const { clientEffects, ...known } = knownChangesFor(desired, observed, change.rolling)
+  const oldLog = oldLogPrecaution(desired, observed, upgrade)
   const notes = [
     ...(release?.ok === true ? release.notes : []),
+    ...(typeof oldLog === 'object' ? [oldLog.note] : []),
     ...known.notes,
     ...snapshotCountNotes(desired, change.releases, observed),
     ...caNotes(desired, waypoints, change.trust),

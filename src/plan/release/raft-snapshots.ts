@@ -8,11 +8,15 @@ import {
   raftMembersOf,
   judgeRaftAgreement,
 } from '../../cluster/status/raft-members.js'
+import { compareMinors, minorOf } from '../../cluster/version.js'
+import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
+import { HOPS, oldLogObstacle } from '../../etcd/releases/upgrade-rules.js'
+import { runningSettings } from '../../etcd/settings/settings.js'
 import { computeClusterId } from '../../etcd/storage/data.js'
 import type { MemberChange } from '../changes.js'
 import { authenticationFindings } from '../checks/authentication.js'
 import { when } from '../findings.js'
-import { aboutMembers, subjectName, type Finding } from '../plan.js'
+import { aboutMembers, subjectName, type Finding, type UpgradePlan } from '../plan.js'
 import { listedAt } from '../state/member-list.js'
 import { enabledDowngradeFindings } from './downgrade.js'
 
@@ -114,6 +118,29 @@ export const snapshotObstacle = (desired: Desired, observed: Observed): Finding 
     }
   }
   return enabledDowngradeFindings(observed)[0]
+}
+
+export const runsWithTemporaryFlag = (host: HostObserved): boolean =>
+  runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
+
+/**
+ * Decides about the log entries of 3.5, which the first 3.7 releases cannot read. No host shows whether they
+ * are still there, so members save a raft snapshot before the first is upgraded. If they cannot, the plan
+ * gets a note. Undefined if nothing is needed, as after a step with a low `--snapshot-count`.
+ */
+export const oldLogPrecaution = (
+  desired: Desired,
+  observed: Observed,
+  upgrade: UpgradePlan | undefined,
+): 'save' | { readonly note: string } | undefined => {
+  const hop = HOPS.find(({ from }) => upgrade?.from.every(({ version }) => minorOf(version) === from))
+  const note = hop && upgrade?.minor && oldLogObstacle(hop, upgrade.to)?.warning
+  if (!note || observed.hosts.every(runsWithTemporaryFlag)) return undefined
+  // Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots.
+  const hasTools = observed.hosts.every(
+    ({ binaries }) => compareMinors(binaries.etcdctl?.version ?? '', '3.6.0') >= 0,
+  )
+  return hasTools && snapshotObstacle(desired, observed) === undefined ? 'save' : { note }
 }
 
 export const describeSnapshotObstacle = (

@@ -111,7 +111,7 @@ export const laterFindings = (
   const between = [desired, ...later.slice(0, -1)]
   return [
     ...archiveFindings(desired, later),
-    ...between.flatMap((waypoint) => intermediateFlagFindings(waypoint, later.at(-1) ?? waypoint)),
+    ...intermediateFlagFindings([desired, ...later]),
     ...later.flatMap((waypoint, index) => upgradeHopFindings(between[index] ?? desired, waypoint, upgrade)),
   ]
 }
@@ -132,22 +132,27 @@ const archiveFindings = ({ release }: TargetState, later: readonly TargetState[]
 }
 
 /**
- * Input parsing checks `etcd-args` only against the last release, so the releases on the way to `last` are
- * checked here.
+ * Input parsing checks `etcd-args` only against the last release of `path`, so the others are checked here. A
+ * flag may replace one that the members need, so the advice keeps that one until a release knows the new one.
  */
-const intermediateFlagFindings = ({ etcd, release }: TargetState, last: TargetState): readonly Finding[] =>
-  etcd.args.flatMap((flag) => {
-    const why = whyFlagUnknown(release.version, flag)
-    if (why === undefined) return []
+const intermediateFlagFindings = (path: readonly TargetState[]): readonly Finding[] => {
+  const versions = path.map(({ release }) => release.version)
+  const last = versions.at(-1)
+  return path.at(-1)!.etcd.args.flatMap((flag) => {
+    const lacking = versions.slice(0, -1).findLastIndex((version) => whyFlagUnknown(version, flag))
+    if (lacking < 0) return []
+    const version = versions[lacking + 1]!
     return [
       {
         kind: 'flag-unknown-to-release',
         about: aboutInput('etcd-args'),
-        problem: `on the way to ${last.release.version}, --${flag.name} ${why}`,
-        next: `leave it out, and set it once all members run ${last.release.version}`,
+        problem: `on the way to ${last}, --${flag.name} ${whyFlagUnknown(versions[lacking]!, flag)}`,
+        next: `first deploy ${version} with the etcd-args that the members have now, then repeat this run`,
+        advice: { set: { version }, asBefore: ['etcd-args'], isFirst: true },
       },
     ]
   })
+}
 
 const upgradeHopFindings = (
   before: TargetState,

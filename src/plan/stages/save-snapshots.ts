@@ -1,5 +1,10 @@
 import { minorOf } from '../../cluster/version.js'
-import { canLoseMembers, raftSnapshotsNeeded, snapshotObstacle } from '../release/raft-snapshots.js'
+import {
+  canLoseMembers,
+  oldLogPrecaution,
+  raftSnapshotsNeeded,
+  snapshotObstacle,
+} from '../release/raft-snapshots.js'
 import { listedAt } from '../state/member-list.js'
 import type { PlannedWork } from './planned-work.js'
 import type { StageRecord } from './record.js'
@@ -19,16 +24,17 @@ declare module '../stage.js' {
 export const saveSnapshots: StageRecord<'save-snapshots'> = {
   kind: 'save-snapshots',
   description:
-    'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members.',
+    'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
   words: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
   writes: true,
   digest: 'nothing',
   plan: (facts) => {
     const { desired, observed, membership, unlisted } = facts
     const owed = facts.enablesDowngrade ? undefined : raftSnapshotsNeeded(observed)
-    if (owed === undefined || unlisted || changesList(membership) || snapshotObstacle(desired, observed))
-      return []
-    return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }))
+    const reason =
+      owed?.reason ?? (oldLogPrecaution(desired, observed, facts.upgrade) === 'save' && BEFORE_37)
+    if (!reason || unlisted || changesList(membership) || snapshotObstacle(desired, observed)) return []
+    return desired.members.map(({ name }) => ({ member: name, reason }))
   },
 }
 
@@ -66,5 +72,6 @@ const changesList = (membership: PlannedWork['membership']): boolean =>
   membership !== undefined &&
   (membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed))
 
+const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log'
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list'
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change'

@@ -5,8 +5,8 @@ import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { oldLogObstacle, HOPS } from '../../etcd/releases/upgrade-rules.js'
 import { hasOnlyLoggedV2Data, judgeUpgrade } from '../../etcd/releases/upgrade.js'
-import { runningSettings } from '../../etcd/settings/settings.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
+import { runsWithTemporaryFlag } from '../release/raft-snapshots.js'
 import { incompleteMemberListFindings, lowestServedVersion } from '../release/upgrade.js'
 import { servedVersion, servedVersions } from '../state/versions.js'
 
@@ -132,9 +132,6 @@ const withV2LogCleared = (path: Waypoints, asked: TargetState, observed: Observe
   }
   return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path]
 }
-
-const runsWithTemporaryFlag = (host: HostObserved): boolean =>
-  runningSettings(host)?.value(SNAPSHOT_COUNT.name) === SNAPSHOT_COUNT.value
 
 /**
  * Adds a stop that removes the temporary `--snapshot-count` before a staged upgrade. Otherwise each member
