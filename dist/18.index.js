@@ -2533,6 +2533,13 @@ const KNOWN_CHANGES = [
 		source: 'etcd CHANGELOG-3.5, 3.5.0, Breaking Changes',
 	},
 	{
+		since: ['3.5.0'],
+		shownIn: 'notes',
+		effect: 'the default of `--backend-bbolt-freelist-type` is `map` instead of `array`, with which the database file can grow larger',
+		only: ifUnset('backend-bbolt-freelist-type'),
+		source: 'etcd --help of 3.4.23 and 3.5.33; gardener/etcd-druid issue 1373',
+	},
+	{
 		since: ['3.6.0'],
 		shownIn: 'warnings',
 		effect: '`auto-compaction-retention` in a configuration file takes effect without `auto-compaction-mode`, so members begin to discard old revisions, which cannot be undone; to keep them, add `--auto-compaction-retention=0` to `etcd-args`',
@@ -2829,7 +2836,7 @@ const planAllowedChange = (change) => {
 	const units = plannedUnits(changes);
 	const common = {
 		clusterId: clusterId || undefined,
-		...notesAndWarnings(change, stages),
+		...notesAndWarnings(change, stages, upgrade),
 		caStep: desired.certificates.caChange?.step,
 		...(rollout && { rollout }),
 	};
@@ -2859,13 +2866,15 @@ const planAllowedChange = (change) => {
 		...(files.length > 0 && { files }),
 	};
 };
-const notesAndWarnings = (change, stages) => {
+const notesAndWarnings = (change, stages, upgrade) => {
 	const { desired, observed, waypoints, changes, release, raftSnapshots, staleAdvice } = change;
 	const ours = changes.flatMap(({ member, override }) => (override ? [] : member));
 	const environment = (0,checks_environment/* environmentRemarks */.TI)({ ...desired, members: ours }, observed);
 	const { clientEffects, ...known } = knownChangesFor(desired, observed, change.rolling);
+	const oldLog = (0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, upgrade);
 	const notes = [
 		...(release?.ok === true ? release.notes : []),
+		...(typeof oldLog === 'object' ? [oldLog.note] : []),
 		...known.notes,
 		...(0,release_upgrade/* snapshotCountNotes */.LL)(desired, change.releases, observed),
 		...(0,ca_summary/* caNotes */.Wd)(desired, waypoints, change.trust),
@@ -3339,8 +3348,10 @@ const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
 const needsChange = (change) => change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change));
 const inRolloutOrder = ({ release }, pending) => {
-	const rank = ({ version, down }) => ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 0 : 2) + (down ? 0 : 1);
-	return pending.toSorted((a, b) => rank(a) - rank(b));
+	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
+	return pending.toSorted((a, b) => distance(a) - distance(b) ||
+		Number(a.parts.has('unit')) - Number(b.parts.has('unit')) ||
+		Number(b.down) - Number(a.down));
 };
 const heldBack = (change) => {
 	const { host, parts, override } = change;
@@ -8542,13 +8553,16 @@ const refusalOfLaterStep = (refusal, before) => ({
 });
 const joinSteps = ([first, ...following]) => {
 	const { brief, followedBy = [], ...plan } = first.plan;
-	const summaries = [plan.summary, ...followedBy];
+	// The summary of a step names the waypoints that follow it, as if all members reached them.
+	const isStaged = following.some((step) => step.plan.rollout);
+	const summaries = [plan.summary, ...(isStaged ? [] : followedBy)];
 	const steps = following.map(({ plan, target }, index) => {
 		const previous = (following[index - 1] ?? first).target;
-		// The summary of a step names the waypoints that follow it.
 		const isNamed = previous.waypoints.some((waypoint) => isSameWaypoint(waypoint, target));
 		const summary = isNamed && !plan.rollout ? (0,release_upgrade/* describeWaypoint */.BJ)(previous, target) : (plan.brief ?? plan.summary);
-		if (!isNamed)
+		if (isStaged)
+			summaries.push(summary);
+		else if (!isNamed)
 			summaries.push(summary, ...(plan.followedBy ?? []));
 		return { ...firstStep(plan, target), summary };
 	});
@@ -10110,6 +10124,7 @@ const planMembers = (asked, observed, change, now) => {
 	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .copiedFileChanges */ .ui)(member, setup));
 	const warnings = [
 		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .membershipWarnings */ .iG)(observed, change),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(asked.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
 			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
 			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .keepsOtherLayout */ .H)(desired, host))),
@@ -13334,8 +13349,8 @@ const withDropIn = (host, { settled: unitText, config }) => {
 /* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(75127);
 /* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(77559);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74593);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55310);
 /* harmony import */ var _release_upgrade_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77449);
 /* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
 
@@ -13368,8 +13383,8 @@ const oldCas = (caPem, hosts, now) => {
 	if (caPem === '')
 		return '';
 	const bundles = hosts.map(({ files }) => files.ca?.text ?? '');
-	const isShown = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .otherCasInAll */ .o$)(bundles, caPem)
+	const isShown = (ca) => hosts.some(({ files }) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(files.peerCertificate?.text ?? '', ca));
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .otherCasInAll */ .o$)(bundles, caPem)
 		.filter(({ pem, notAfter }) => notAfter > now || isShown(pem))
 		.map(({ pem }) => pem)
 		.join('');
@@ -13421,7 +13436,7 @@ const withV2LogCleared = (path, asked, observed) => {
 	const isNeeded = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []) &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(version) === '3.5' &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(path[0].release.version) === '3.6' &&
-		!observed.hosts.every(runsWithTemporaryFlag);
+		!observed.hosts.every(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .runsWithTemporaryFlag */ .qc);
 	if (!isNeeded)
 		return path;
 	const release = {
@@ -13431,7 +13446,6 @@ const withV2LogCleared = (path, asked, observed) => {
 	};
 	return [{ ...asked, release, etcd: withFrequentRaftSnapshots(asked.etcd) }, ...path];
 };
-const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .SNAPSHOT_COUNT */ .DR.value;
 const withTemporaryFlagRemoved = (path, asked, observed) => {
 	if (asked.stopAfter === undefined)
 		return path;
@@ -13444,7 +13458,7 @@ const withTemporaryFlagRemoved = (path, asked, observed) => {
 	const isLeftOver = previous === undefined &&
 		mixed.length === 0 &&
 		(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .compareMinors */ .I2)(version, asked.release.version) < 0 &&
-		observed.hosts.some(runsWithTemporaryFlag) &&
+		observed.hosts.some(_release_raft_snapshots_js__WEBPACK_IMPORTED_MODULE_4__/* .runsWithTemporaryFlag */ .qc) &&
 		!(0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .hasOnlyLoggedV2Data */ .dJ)(observed.upgrade?.v2 ?? []);
 	return isLeftOver ? [stopOn(version), asked] : path;
 };
@@ -15210,4 +15224,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1ee8c66b1a685a264ff4bcf5b8fa7e6937c4b7ac4a4aff9edad79de6fd354f2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9b4709cb543db819c8356b25fb7379bbd748b2f8cae57aba0301de28a2e602de') throw new Error('etcd-deploy was updated during this run; run it again');

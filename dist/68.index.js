@@ -431,4 +431,4 @@ function wrapAnsi(string, columns, options) {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1ee8c66b1a685a264ff4bcf5b8fa7e6937c4b7ac4a4aff9edad79de6fd354f2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9b4709cb543db819c8356b25fb7379bbd748b2f8cae57aba0301de28a2e602de') throw new Error('etcd-deploy was updated during this run; run it again');

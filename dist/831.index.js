@@ -5173,9 +5173,7 @@ const HOPS = [
 		minimumToWhy: '',
 		oldLog: {
 			readSince: '3.7.4',
-			warning: 'a member that ever ran 3.5 does not start on 3.7 before it has taken a raft snapshot on 3.6, as 3.7.0 to 3.7.3 cannot read what 3.5 ' +
-				'left in its log ("unmarshal should never fail"): continue only if every member has logged ' +
-				'"saved snapshot" since it runs 3.6, or else see docs/upgrading.md#before-37',
+			warning: 'a member that has saved no raft snapshot since it ran 3.5 does not start on 3.7.0 to 3.7.3, and is rolled back: see docs/upgrading.md#before-37',
 		},
 		source: 'etcd.io docs/v3.7/upgrades/upgrade_3_7; etcd pull requests 16966, 21263; seen with 3.5.33, 3.6.14, 3.7.1; server/internal/legacyv2 of 3.7.4',
 	},
@@ -5414,20 +5412,16 @@ const pointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
 	const exception = from === '3.4' ? '' : ' except with allow-downgrade';
 	return `${moment}, none can downgrade to ${from}${exception}`;
 };
-const minorUpgradeNotes = (hop, to, old, { authentication }) => {
-	const log = (0,_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .oldLogObstacle */ .dU)(hop, to)?.warning;
-	return [
-		pointOfNoReturn(to),
-		...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
-		...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
-		...(log === undefined ? [] : [log]),
-		...(hop.from === '3.4' && authentication === undefined
-			? [
-				'no member reported whether authentication is enabled: it must be off, because 3.4 and 3.5 cannot run side by side with it',
-			]
-			: []),
-	];
-};
+const minorUpgradeNotes = (hop, to, old, { authentication }) => [
+	pointOfNoReturn(to),
+	...(hop.from === '3.4' ? [`to return to 3.4 after that, ${RESTORE_WITH_34}`] : []),
+	...(old.some(({ version }) => compareReleases(version, hop.recommendedFrom) < 0) ? [hop.advice] : []),
+	...(hop.from === '3.4' && authentication === undefined
+		? [
+			'no member reported whether authentication is enabled: it must be off, because 3.4 and 3.5 cannot run side by side with it',
+		]
+		: []),
+];
 const refuseUpgrade = (reason, next) => ({
 	ok: false,
 	reason,
@@ -27325,21 +27319,31 @@ const limitPassedFinding = (upgrade, asked, undo) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   EM: function() { return /* binding */ oldLogPrecaution; },
 /* harmony export */   Jf: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__.Jf; },
 /* harmony export */   Oh: function() { return /* binding */ raftSnapshotsNeeded; },
 /* harmony export */   SS: function() { return /* binding */ snapshotObstacle; },
 /* harmony export */   Y0: function() { return /* binding */ snapshotsMustWait; },
 /* harmony export */   hW: function() { return /* binding */ limitChangesUntilRaftSnapshots; },
+/* harmony export */   qc: function() { return /* binding */ runsWithTemporaryFlag; },
 /* harmony export */   to: function() { return /* binding */ describeSnapshotObstacle; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49830);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16905);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98872);
-/* harmony import */ var _downgrade_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(59854);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77559);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49830);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16905);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98872);
+/* harmony import */ var _downgrade_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(59854);
+
+
+
+
 
 
 
@@ -27375,24 +27379,24 @@ const beginsBeforeChange = ({ raftMembers }, cluster) => {
 	const now = (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .raftMembersOf */ .Qt)(cluster.members);
 	// Without a snapshot the log begins with the members of the bootstrap.
 	return raftMembers?.snapshot === undefined
-		? now.learners.length > 0 || (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_2__/* .computeClusterId */ .rt)(now.voters) !== cluster.clusterId
+		? now.learners.length > 0 || (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__/* .computeClusterId */ .rt)(now.voters) !== cluster.clusterId
 		: !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameRaftMembers */ .XQ)(raftMembers.snapshot.raft, now);
 };
 const snapshotObstacle = (desired, observed) => {
 	const { hosts, cluster } = observed;
-	const [refused] = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_3__/* .authenticationFindings */ .NJ)(observed, 'make members save raft snapshots');
+	const [refused] = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, 'make members save raft snapshots');
 	if (refused)
 		return refused;
 	const { statuses = [], members = [] } = cluster ?? {};
 	const silent = members.flatMap((row) => {
-		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_5__/* .listedAt */ .PL)(cluster, peerUrl) === row);
+		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, peerUrl) === row);
 		const name = member?.name ?? (row.name || row.id);
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(!statuses.some((status) => status.member === name), name);
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!statuses.some((status) => status.member === name), name);
 	});
 	if (silent.length > 0) {
 		return {
 			kind: 'member-down',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...silent),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...silent),
 			problem: 'does not answer, and members can save raft snapshots only while all of them are up',
 			next: 'bring it back, then run deploy again',
 		};
@@ -27401,7 +27405,7 @@ const snapshotObstacle = (desired, observed) => {
 	if (old.length > 0) {
 		return {
 			kind: 'old-members',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...old.map(({ member }) => member)),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...old.map(({ member }) => member)),
 			problem: 'already uses an outdated member list, and would save it in its raft snapshot',
 			next: 'repair that first',
 		};
@@ -27410,14 +27414,24 @@ const snapshotObstacle = (desired, observed) => {
 	if (others.length > 0) {
 		return {
 			kind: 'mixed-minors',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...others.map(({ member }) => member)),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...others.map(({ member }) => member)),
 			problem: 'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
 			next: 'finish the upgrade first, without any other change',
 		};
 	}
-	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_6__/* .enabledDowngradeFindings */ .V7)(observed)[0];
+	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_9__/* .enabledDowngradeFindings */ .V7)(observed)[0];
 };
-const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
+const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .SNAPSHOT_COUNT */ .DR.value;
+const oldLogPrecaution = (desired, observed, upgrade) => {
+	const hop = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__/* .HOPS */ .Jq.find(({ from }) => upgrade?.from.every(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(version) === from));
+	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__/* .oldLogObstacle */ .dU)(hop, upgrade.to)?.warning;
+	if (!note || observed.hosts.every(runsWithTemporaryFlag))
+		return undefined;
+	// Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots.
+	const hasTools = observed.hosts.every(({ binaries }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .compareMinors */ .I2)(binaries.etcdctl?.version ?? '', '3.6.0') >= 0);
+	return hasTools && snapshotObstacle(desired, observed) === undefined ? 'save' : { note };
+};
+const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
 const snapshotsMustWait = (desired, observed) => raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined;
 const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	const nothing = { changes, findings: [], notes: [], warnings: [] };
@@ -27538,7 +27552,7 @@ const laterFindings = (desired, later, { upgrade }) => {
 	const between = [desired, ...later.slice(0, -1)];
 	return [
 		...archiveFindings(desired, later),
-		...between.flatMap((waypoint) => intermediateFlagFindings(waypoint, later.at(-1) ?? waypoint)),
+		...intermediateFlagFindings([desired, ...later]),
 		...later.flatMap((waypoint, index) => upgradeHopFindings(between[index] ?? desired, waypoint, upgrade)),
 	];
 };
@@ -27558,19 +27572,25 @@ const archiveFindings = ({ release }, later) => {
 		},
 	];
 };
-const intermediateFlagFindings = ({ etcd, release }, last) => etcd.args.flatMap((flag) => {
-	const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(release.version, flag);
-	if (why === undefined)
-		return [];
-	return [
-		{
-			kind: 'flag-unknown-to-release',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `on the way to ${last.release.version}, --${flag.name} ${why}`,
-			next: `leave it out, and set it once all members run ${last.release.version}`,
-		},
-	];
-});
+const intermediateFlagFindings = (path) => {
+	const versions = path.map(({ release }) => release.version);
+	const last = versions.at(-1);
+	return path.at(-1).etcd.args.flatMap((flag) => {
+		const lacking = versions.slice(0, -1).findLastIndex((version) => (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(version, flag));
+		if (lacking < 0)
+			return [];
+		const version = versions[lacking + 1];
+		return [
+			{
+				kind: 'flag-unknown-to-release',
+				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('etcd-args'),
+				problem: `on the way to ${last}, --${flag.name} ${(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .whyFlagUnknown */ .RD)(versions[lacking], flag)}`,
+				next: `first deploy ${version} with the etcd-args that the members have now, then repeat this run`,
+				advice: { set: { version }, asBefore: ['etcd-args'], isFirst: true },
+			},
+		];
+	});
+};
 const upgradeHopFindings = (before, waypoint, { authentication, v2 = [] } = {}) => {
 	const check = (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeUpgrade */ .Md)({
 		from: waypoint.members.map(({ name }) => ({ member: name, version: before.release.version })),
@@ -28607,16 +28627,17 @@ var member_list = __webpack_require__(98872);
 
 const saveSnapshots = {
 	kind: 'save-snapshots',
-	description: 'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members.',
+	description: 'Makes every member save a raft snapshot, so that restarts of etcd 3.6 cannot bring back removed members, and 3.7 can read the log.',
 	words: { mark: '+', action: 'save a raft snapshot of', noun: 'member', housekeeping: true },
 	writes: true,
 	digest: 'nothing',
 	plan: (facts) => {
 		const { desired, observed, membership, unlisted } = facts;
 		const owed = facts.enablesDowngrade ? undefined : (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-		if (owed === undefined || unlisted || changesList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
+		const reason = owed?.reason ?? ((0,raft_snapshots/* oldLogPrecaution */.EM)(desired, observed, facts.upgrade) === 'save' && BEFORE_37);
+		if (!reason || unlisted || changesList(membership) || (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed))
 			return [];
-		return desired.members.map(({ name }) => ({ member: name, reason: owed.reason }));
+		return desired.members.map(({ name }) => ({ member: name, reason }));
 	},
 };
 const lateSaveSnapshots = {
@@ -28647,6 +28668,7 @@ const lateSaveSnapshots = {
 };
 const changesList = (membership) => membership !== undefined &&
 	(membership.joining.length > 0 || membership.leaving.some(({ listed }) => listed));
+const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 may have left in the log';
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list';
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change';
 
@@ -31405,6 +31427,8 @@ const planOverview = (plan, gates) => [
 ];
 const effectsOnClients = (plan) => (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .mergeSentences */ .r2)([
 	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'), 'each restart closes the connections to that member'),
+	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
+		(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1), 'a leadership transfer can make writes in progress fail or time out, so clients must retry'),
 	...[plan, ...(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)].flatMap(({ clientEffects = [] }) => clientEffects),
 ]);
 const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
@@ -42155,4 +42179,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '1ee8c66b1a685a264ff4bcf5b8fa7e6937c4b7ac4a4aff9edad79de6fd354f2f') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9b4709cb543db819c8356b25fb7379bbd748b2f8cae57aba0301de28a2e602de') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -103,6 +103,22 @@ describe('a deploy in stages with stop-after', () => {
     expect([restarted(plan), readyOf(plan).remaining]).toEqual([[three], [one]])
   })
 
+  it.each([1, 'all-but-one'] as const)(
+    'gives new settings first to the members that have the patch, so that it stays within the limit %s',
+    (limit) => {
+      const versions = limit === 1 ? ['3.6.13', NEW, '3.6.13'] : ['3.6.13', NEW, NEW]
+      const plan = planOf(running(...versions), asking(limit, NEW, withArgs('max-txn-ops', '256')))
+      expect(restarted(plan)).toEqual(limit === 1 ? [two] : [two, three])
+    },
+  )
+
+  it('gives a new patch first to the member that has the settings', () => {
+    const drifted = unit('--snapshot-count=50000', '--snapshot-count=7')
+    const observed = running('3.6.13', '3.6.13', '3.6.13')
+    const hosts = observed.hosts.map((host) => (host.member === two ? host : { ...host, ...drifted(host) }))
+    expect(restarted(planOf({ ...observed, hosts }, asking(1)))).toEqual([two])
+  })
+
   it('forces raft snapshots only in the last stage, when all members run 3.6', () => {
     expect(kindsIn(planOf(running(NEW, OLD, OLD), asking(2)))).not.toContain('late-save-snapshots')
     expect(kindsIn(planOf(running(NEW, NEW, OLD), asking(3)))).toContain('late-save-snapshots')
@@ -294,6 +310,13 @@ describe('a deploy with stop-after and several steps', () => {
       mentioning('3.5.33 to 3.6.14', '1 of 3'),
     ])
   })
+
+  it('has a title that names each rolling restart with the members that it covers', () =>
+    expect(planOf(running('3.5.16', '3.5.16', '3.5.16'), asking(1)).summary.split('; then ')).toEqual([
+      mentioning('3.5.16 to 3.5.33', '3 of 3'),
+      mentioning('remove the temporary --snapshot-count', 'all 3'),
+      mentioning('3.5.33 to 3.6.14', '1 of 3', 'stop-after leaves'),
+    ]))
 
   it("adds no step to reset snapshot-count if etcd-args asks for the upgrade's temporary value", async () => {
     const before = asking(undefined, OLD, withArgs('snapshot-count', '10'))

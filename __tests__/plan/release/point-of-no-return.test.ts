@@ -213,3 +213,14 @@ it('the first rollback tolerates the lost member, and expects the other one on t
     ],
   })
 })
+
+it.each([
+  [{ stopAfter: 1 }, 1],
+  [{ stopAfter: 3 }, 0],
+  [{}, 0],
+])('a replacement with %j has %i warnings that the limit does not apply to it', async (limit, count) => {
+  const { warnings = [] } = readyOf(
+    await planOf(asking('3.6.14', limit), ['3.6.14', '3.5.33', LOST], '3.5.0'),
+  )
+  expect(warnings.filter((text) => text.includes('does not limit new members'))).toHaveLength(count)
+})

@@ -65,16 +65,22 @@ const needsChange = (change: MemberChange): boolean =>
   change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change))
 
 /**
- * Members on another minor version come last, so that a stage never completes a minor upgrade. Apart from
- * members that are down, `hosts` decides the rest. The leader must not, or an election would change the plan.
+ * Members that already have the release, or else the settings, come first, so that neither reaches more
+ * members than the limit. Those on another minor version come last. Apart from members that are down, `hosts`
+ * decides the rest. The leader must not, or an election would change the plan.
  */
 const inRolloutOrder = (
   { release }: TargetState,
   pending: readonly MemberChange[],
 ): readonly MemberChange[] => {
-  const rank = ({ version, down }: MemberChange): number =>
-    (minorOf(version) === minorOf(release.version) ? 0 : 2) + (down ? 0 : 1)
-  return pending.toSorted((a, b) => rank(a) - rank(b))
+  const distance = ({ version }: MemberChange): number =>
+    version === release.version ? 0 : minorOf(version) === minorOf(release.version) ? 1 : 2
+  return pending.toSorted(
+    (a, b) =>
+      distance(a) - distance(b) ||
+      Number(a.parts.has('unit')) - Number(b.parts.has('unit')) ||
+      Number(b.down) - Number(a.down),
+  )
 }
 
 /** Removes a member's restart. A stopped member is still started, with the files that it has. */

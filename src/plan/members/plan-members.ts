@@ -271,6 +271,10 @@ export const planMembers = (
   const files = joiners.flatMap(({ member, setup }) => copiedFileChanges(member, setup))
   const warnings = [
     ...membershipWarnings(observed, change),
+    ...when(
+      asked.stopAfter !== undefined && joining.length > 0,
+      `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`,
+    ),
     ...staying
       .map((member) => hostOf(observed, member))
       .flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
