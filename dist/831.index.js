@@ -10686,7 +10686,7 @@ const describeSpan = ({ from, to, earliest = from }) => `from ${timeOfDay(earlie
 const latestThree = (texts) => `${texts.length > 3 ? `${texts.length - 3} earlier, then ` : ''}${texts.slice(-3).join(', ')}`;
 const hasEnded = ({ to }) => to !== Infinity;
 const isStop = ({ reason }) => reason !== 'no-leader';
-const absencesOf = ({ journal }) => journal?.ok ? (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .absencesIn */ ._R)(journal.value) : [];
+const absencesOf = ({ journal, health }) => journal?.ok ? (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .absencesIn */ ._R)(journal.value).filter((absence) => hasEnded(absence) || health.down) : [];
 const isOwnWork = (span, absences) => {
 	const stops = absences.filter((one) => isStop(one) && (0,_timeline_js__WEBPACK_IMPORTED_MODULE_3__/* .overlaps */ .$f)({ ...one, to: one.to + ELECTION_MS }, span));
 	return stops.length > 0 && stops.every(({ isOurs }) => isOurs);
@@ -11629,6 +11629,8 @@ const absencesIn = (journal) => {
 		if (!openReason())
 			all.push({ reason, from, to: Infinity, earliest });
 	};
+	// The entries of runs can be older than the unit.
+	const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity;
 	const firstOfRaft = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type));
 	for (const event of eventsOfMember(journal)) {
 		const { type, at, aliveAt } = event;
@@ -11639,7 +11641,7 @@ const absencesIn = (journal) => {
 			begin('crash', at);
 		else if (type === 'booted' && open === 'stop')
 			amend({ reason: 'reboot' });
-		else if (type === 'booted')
+		else if (type === 'booted' && firstStart < at)
 			begin('power-loss', at, aliveAt);
 		else if (type === 'started' && open && !waitsForLeader)
 			amend({ to: at });
@@ -42179,4 +42181,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9b4709cb543db819c8356b25fb7379bbd748b2f8cae57aba0301de28a2e602de') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '034100cb8a220b13c1b76b148fe603bb41abf42752ea892d504aa2a170ec7ad9') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4,7 +4,7 @@ import { isDueToMaintenance } from '../../src/health/rules/maintenance.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { parseMemberJournal } from '../../src/observe/health/journal.js'
 import { withoutHostSignals } from '../../src/run/health/running-members.js'
-import { good, IDS, withAlarms } from '../cluster/answers.fixture.js'
+import { good, IDS, unhealthy, withAlarms, withEndpoint } from '../cluster/answers.fixture.js'
 import {
   entry,
   foundLeader,
@@ -148,6 +148,12 @@ describe('a check reports an outage that has ended', () => {
     ])
   })
 
+  it('if a member was restarted while another one was down, and still is', () => {
+    const oneDown = withEndpoint(0, (answers) => unhealthy(answers, 'connection refused'))
+    const verdict = verdictAfter([[[30, 'systemd', 'Stopping']], stop(60)], oneDown)
+    expect(evidenceIn(verdict)).toContain('from 10:01:00 UTC for 1.5 s')
+  })
+
   it('if all hosts have booted and keep no journal across boots', () => {
     const verdict = verdictOn({ members: [0, 1, 2].map(() => ({ journal: journalOf(start(60, 62)) })) })
     expect(verdict.findings[0]).toMatchObject({ kind: 'recent-outage', members: [] })
@@ -252,6 +258,20 @@ describe('a check has no finding', () => {
       ...start(60 + 100 * index, 300, 0),
     ])
     expect(verdictAfter(hosts).findings).toEqual([])
+  })
+
+  it('for a unit that a run has created, if the host has booted since the entries of earlier runs', () => {
+    const steps: Steps = [
+      entry(-9000, 'defragmented, from 2 MiB to 1 MiB'),
+      [-8000, 'boot', ''],
+      ...start(60),
+      entry(70, 'rolled, serves 3.5.33'),
+    ]
+    expect(verdictOn({ members: [{ journal: journalOf(steps) }] }).findings).toEqual([])
+  })
+
+  it('for one reboot, if the journal of another member that serves lacks the end of an election', () => {
+    expect(verdictAfter([[lostLeader(60)], reboot(600)]).findings).toEqual([])
   })
 
   it('about the past of an alarm that is still raised', () => {

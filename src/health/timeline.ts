@@ -64,6 +64,8 @@ export const absencesIn = (journal: MemberJournal): readonly Absence[] => {
     if (openReason() === 'no-leader') amend({ to: earliest ?? from })
     if (!openReason()) all.push({ reason, from, to: Infinity, earliest })
   }
+  // The entries of runs can be older than the unit.
+  const firstStart = journal.events.find(({ type }) => type === 'started')?.at ?? Infinity
   const firstOfRaft = journal.events.find(({ type }) => /^(?:created|loaded|\w+-leader)$/.test(type))
   for (const event of eventsOfMember(journal)) {
     const { type, at, aliveAt } = event
@@ -71,7 +73,7 @@ export const absencesIn = (journal: MemberJournal): readonly Absence[] => {
     if (type === 'stopping') begin('stop', at)
     else if (type === 'crashed') begin('crash', at)
     else if (type === 'booted' && open === 'stop') amend({ reason: 'reboot' })
-    else if (type === 'booted') begin('power-loss', at, aliveAt)
+    else if (type === 'booted' && firstStart < at) begin('power-loss', at, aliveAt)
     else if (type === 'started' && open && !waitsForLeader) amend({ to: at })
     else if (type === 'loaded' && !open) begin(all.length === 0 ? 'unknown' : 'no-leader', at)
     else if (type === 'lost-leader' && !open) begin('no-leader', at)

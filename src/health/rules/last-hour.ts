@@ -51,8 +51,9 @@ const latestThree = (texts: readonly string[]): string =>
 const hasEnded = ({ to }: Span): boolean => to !== Infinity
 const isStop = ({ reason }: Absence): boolean => reason !== 'no-leader'
 
-const absencesOf = ({ journal }: CheckedMember): readonly Absence[] =>
-  journal?.ok ? absencesIn(journal.value) : []
+/** journald drops lines under load, so the journal of a member that serves can lack the end of an absence. */
+const absencesOf = ({ journal, health }: CheckedMember): readonly Absence[] =>
+  journal?.ok ? absencesIn(journal.value).filter((absence) => hasEnded(absence) || health.down) : []
 
 /** A member that is started again needs an election, which may follow the end of its stop. */
 const isOwnWork = (span: Span, absences: readonly Absence[]): boolean => {
