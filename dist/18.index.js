@@ -8254,7 +8254,7 @@ const planNextStep = (inputs, observed, options) => {
 	const other = planOtherOperation(asked, observed, options.now);
 	const step = other
 		? marked(other)
-		: (0,crashes/* withCrashesChecked */.t)(marked(planDeployStep(asked, observed, options)), observed);
+		: (0,crashes/* withCrashesChecked */.t)(marked(planDeployStep(asked, observed, options)), asked, observed);
 	return (0,plan_users/* withUsersLast */.fK)((0,v2_keys/* withV2KeyChecks */.Vu)(withLoginChecked(step, observed), observed), observed);
 };
 const planDeployStep = (asked, observed, options) => {
@@ -11544,72 +11544,80 @@ const startableMembers = (desired, observed, members, now) => {
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
-/* harmony import */ var _staged_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(21745);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
+/* harmony import */ var _staged_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(21745);
 
 
 
 
 
 
-const withCrashesChecked = (step, observed) => {
+const withCrashesChecked = (step, asked, observed) => {
 	const { plan } = step;
-	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
+	if (plan.kind === 'blocked' || (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .stagesBeforeReplan */ .tX)(plan.stages).length < plan.stages.length)
 		return step;
-	const ofRelease = [...ofUpgrade(plan, observed), ...ofRemovalInUpgrade(plan, observed)];
-	const findings = ofRelease.flatMap((witness) => crashFindings(witness, plan, observed));
-	const ofSettings = ofStagedSettings(plan, observed);
-	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', findings) ??
-		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', ofSettings.flatMap((witness) => crashFindings(witness, plan, observed)));
+	// A rollback is never refused, and nothing could accept the crash of a member that is down and leaves.
+	const counts = ({ member, version }) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([version], asked.release.version) &&
+		(asked.members.some(({ name }) => name === member) ||
+			observed.cluster?.statuses?.some((status) => status.member === member) === true);
+	const ofRelease = (observed.histories ?? [])
+		.filter(counts)
+		.flatMap((history) => upgradeWitness(history, plan, observed) ?? []);
+	const ofSettings = settingsWitnesses(plan, asked, observed).filter(({ history }) => counts(history));
+	const findingsOf = (witnesses) => witnesses.flatMap((witness) => crashFindings(witness, plan, observed));
+	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the upgrade cannot continue', findingsOf(ofRelease)) ??
+		(0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the rollout cannot continue', findingsOf(ofSettings));
 	if (refusal)
 		return { ...step, plan: refusal };
 	const unknown = [...ofRelease, ...ofSettings].flatMap(({ history }) => history.isPartial ? `${history.member}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}` : []);
 	const warnings = [...(plan.warnings ?? []), ...new Set(unknown)];
 	return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } };
 };
-const upgraded = (history, previous) => ({
-	history,
-	change: 'the upgrade',
-	rollBack: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .rollBackVersion */ .RJ)(previous),
-});
-const ofUpgrade = ({ upgrade, rollout, stages }, { histories = [] }) => {
-	const previous = upgrade && versionBeforeUpgrade(upgrade);
-	if (upgrade === undefined || previous === undefined)
-		return [];
-	return histories.flatMap((history) => {
-		// After its replacement, a member may get the version again within its stage. Its crashes still count.
-		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .membersGetting */ .kj)(stages, 'release').every((member) => member === history.member))
-			return [];
-		if (history.version === upgrade.to)
-			return upgraded(history, previous);
-		// In a cluster with mixed versions, a later release for the crashed member may be the fix.
-		return upgrade.from.every(({ version }) => version === history.version)
-			? upgraded(history, undefined)
-			: [];
+const upgradeWitness = (history, plan, observed) => {
+	const { upgrade, rollout, stages, completesUpgrade } = plan;
+	const { member, version } = history;
+	const witness = (previous) => ({
+		history,
+		change: 'the upgrade',
+		rollBack: (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .rollBackVersion */ .RJ)(previous),
 	});
-};
-const ofRemovalInUpgrade = (plan, observed) => {
-	const { histories = [], cluster: { statuses = [] } = {} } = observed;
+	const previous = upgrade && versionBeforeUpgrade(upgrade);
+	if (upgrade && previous !== undefined) {
+		// After its replacement, a member may get the version again within its stage. Its crashes still count.
+		if (rollout && (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersGetting */ .kj)(stages, 'release').every((name) => name === member))
+			return undefined;
+		if (version === upgrade.to)
+			return witness(previous);
+		// In a cluster with mixed versions, a later release for the crashed member may be the fix.
+		return upgrade.from.every((now) => now.version === version) ? witness() : undefined;
+	}
+	const { statuses = [] } = observed.cluster ?? {};
+	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map((status) => status.version));
+	// Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
+	const losesWayBack = completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader);
+	if (losesWayBack)
+		return witness(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest);
 	const removed = removedByChoice(plan, observed);
-	const oldest = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .lowestVersion */ .fN)(statuses.map(({ version }) => version));
-	const keepsOld = (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(plan.stages, 'join').length > 0 ||
-		statuses.some(({ member, version }) => version === oldest && !removed.includes(member));
-	return histories
-		.filter(({ version }) => removed.length > 0 && version !== oldest)
-		.filter(({ member }) => removed.includes(member) || !keepsOld)
-		.map((history) => upgraded(history, oldest));
+	const endsPatch = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'join').length === 0 &&
+		statuses.every((status) => status.version !== oldest || removed.includes(status.member));
+	return version !== oldest && removed.length > 0 && (removed.includes(member) || endsPatch)
+		? witness(oldest)
+		: undefined;
 };
-const removedByChoice = ({ stages }, observed) => isMemberDown(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'remove');
+const removedByChoice = ({ stages }, observed) => isMemberDown(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
 const isMemberDown = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
-const ofStagedSettings = (plan, observed) => {
-	// Going back to an older release is never refused, whichever flags change with it.
-	if (plan.upgrade && versionBeforeUpgrade(plan.upgrade) === undefined)
-		return [];
-	const ahead = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .membersAhead */ .Fs)(observed, (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .membersGetting */ .kj)(plan.stages, 'unit'), plan.rollout?.remaining);
+const settingsWitnesses = (plan, asked, observed) => {
+	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWhoseSettingsSpread */ .Kp)(plan, observed, asked.etcd.args);
 	const removed = removedByChoice(plan, observed);
-	return (observed.settingsHistories ?? [])
-		.filter((history) => ahead.includes(history) || (history.state === 'staged' && removed.includes(history.member)))
-		.map((history) => ({ history, change: 'its settings changed', rollBack: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLL_BACK_SETTINGS */ .i_ }));
+	// A removal that is part of a rollback requests none of the member's flags that the others lack.
+	const dropped = (observed.settingsHistories ?? []).filter(({ member, state }) => state === 'staged' &&
+		removed.includes(member) &&
+		(0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .triesOutFlag */ .SO)(observed, member, asked.members.map(({ name }) => name), asked.etcd.args));
+	return [...new Set([...spreading, ...dropped])].map((history) => ({
+		history,
+		change: 'its settings changed',
+		rollBack: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ROLL_BACK_SETTINGS */ .i_,
+	}));
 };
 const crashFindings = ({ history, change, rollBack }, plan, observed) => {
 	const { member, version, crashes = 0, unread } = history;
@@ -11618,21 +11626,27 @@ const crashFindings = ({ history, change, rollBack }, plan, observed) => {
 		return [{ kind: 'crashes-unknown', about, problem: unread, next: 'run again once its host responds' }];
 	if (crashes === 0)
 		return [];
+	const problem = `etcd ${version} has crashed since ${change}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`;
+	return [{ kind: 'crashed-since-change', about, problem, ...crashRemedy(member, rollBack, plan, observed) }];
+};
+const crashRemedy = (member, rollBack, plan, observed) => {
 	const next = (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, rollBack);
-	// The restart operation needs every member to be up, and every host to have a member.
-	const remedy = isMemberDown(observed)
-		? {
-			next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
-			advice: { set: { 'stop-after': '1' }, isFirst: true },
-		}
-		: (0,_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(plan.stages, 'join', 'remove').length > 0
-			? {
+	if (!isMemberDown(observed))
+		return (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(plan.stages, 'join', 'remove').length === 0
+			? { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR }
+			: {
 				next: `${next}; for the restart, list the present members in hosts`,
 				advice: { ..._cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR, asBefore: ['hosts'] },
-			}
-			: { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR };
-	const problem = `etcd ${version} has crashed since ${change}: ${(0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .describeCrashes */ .xN)(history)}`;
-	return [{ kind: 'crashed-since-change', about, problem, ...remedy }];
+			};
+	if (plan.completesUpgrade?.removed.length)
+		return {
+			next: `find the cause in the journal of ${member}; then roll back by ${rollBack} and removing stop-after, and repeat the upgrade once all members are up`,
+			advice: { set: { 'stop-after': '' }, asBefore: ['version'], isFirst: true },
+		};
+	return {
+		next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
+		advice: { set: { 'stop-after': '1' }, isFirst: true },
+	};
 };
 const versionBeforeUpgrade = ({ from, to }) => {
 	const versions = from.map(({ version }) => version);
@@ -11647,14 +11661,26 @@ const versionBeforeUpgrade = ({ from, to }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Fs: function() { return /* binding */ membersAhead; },
+/* harmony export */   Kp: function() { return /* binding */ membersWhoseSettingsSpread; },
+/* harmony export */   SO: function() { return /* binding */ triesOutFlag; },
 /* harmony export */   cr: function() { return /* binding */ rolledChanges; },
 /* harmony export */   kj: function() { return /* binding */ membersGetting; },
 /* harmony export */   rI: function() { return /* binding */ stagesSettings; },
 /* harmony export */   u0: function() { return /* binding */ endsStagedSettings; }
 /* harmony export */ });
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/*
+ * Which members have settings that a staged rollout is still trying out. Their units cannot show that: one
+ * member also differs from the others before a rollback, and after a manual edit. So a restart records in the
+ * journal that its settings are staged, and the run that ends the rollout records that on every host.
+ */
+
+
 const membersGetting = (stages, part) => stages.flatMap((stage) => stage.kind === 'roll'
 	? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
 	: []);
+const membersGettingOnlySettings = (stages) => membersGetting(stages, 'unit').filter((member) => !membersGetting(stages, 'release').includes(member));
 const isStaged = ({ state }) => state === 'staged';
 const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later = []) => {
 	const getsSettings = histories.filter(({ member }) => next.includes(member));
@@ -11671,13 +11697,32 @@ const membersAhead = ({ hosts, settingsHistories: histories = [] }, next, later 
 		return state === 'unknown' && isUpdated && !isUntouched && behind.some(isEarlier);
 	});
 };
+const triesOutFlag = ({ hosts }, member, others, requested) => {
+	const has = (name, flag) => hosts
+		.filter((host) => host.member === name)
+		.some((host) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .lastFlag */ .p3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host)?.known ?? [], flag.name) === flag.value);
+	return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)));
+};
+const membersWhoseSettingsSpread = ({ stages, rollout }, observed, requested) => {
+	const changing = membersGetting(stages, 'unit');
+	const outdated = [...changing, ...(rollout?.remaining ?? [])];
+	const ahead = membersAhead(observed, membersGettingOnlySettings(stages), outdated);
+	return (observed.settingsHistories ?? []).filter((history) => {
+		if (ahead.includes(history) && !outdated.includes(history.member))
+			return true;
+		// Other settings for this member may be the rollback or the fix, unless they keep its staged flag.
+		return isStaged(history) && triesOutFlag(observed, history.member, changing, requested);
+	});
+};
 const stagesSettings = (plan, { settingsHistories = [] }) => membersGetting(plan.stages, 'unit').length > 0 &&
 	(plan.rollout !== undefined || settingsHistories.some(isStaged));
 const endsStagedSettings = (plan, observed) => plan.rollout === undefined && stagesSettings(plan, observed);
 const rolledChanges = (plan, observed, member) => {
-	const gets = (part) => membersGetting(plan.stages, part).includes(member);
-	const settings = stagesSettings(plan, observed) ? 'staged-settings' : 'settings';
-	return [...(gets('release') ? ['version'] : []), ...(gets('unit') ? [settings] : [])];
+	if (membersGetting(plan.stages, 'release').includes(member))
+		return ['version'];
+	if (!membersGetting(plan.stages, 'unit').includes(member))
+		return [];
+	return [stagesSettings(plan, observed) ? 'staged-settings' : 'settings'];
 };
 
 
@@ -13049,11 +13094,11 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /* harmony export */   r: function() { return /* binding */ observedAfter; }
 /* harmony export */ });
 /* unused harmony export withDropIn */
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
 /* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
 /* harmony import */ var _etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74593);
@@ -13061,13 +13106,13 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /* harmony import */ var _adopted_certificates_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39175);
 /* harmony import */ var _certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
 /* harmony import */ var _locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6048);
-/* harmony import */ var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(21745);
+/* harmony import */ var _release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(21745);
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(74445);
-/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(87452);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(56266);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(98872);
-/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(28903);
+/* harmony import */ var _stages_planners_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(87452);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(98872);
+/* harmony import */ var _state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(28903);
 
 
 
@@ -13091,21 +13136,21 @@ const observedAfter = (observed, step) => {
 	const { cluster, upgrade = {}, silent = [], refused = [], users, usersUnread } = observed;
 	const members = memberListAfter(observed, step);
 	const hosts = observed.hosts.map((host) => {
-		const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
+		const member = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .stayingAndLeavingMembers */ .KB)(step.target).find(({ name }) => name === host.member);
 		return member
 			? hostAfter(host, {
 				...step,
-				target: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(step.target, member),
+				target: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(step.target, member),
 				member,
 				cluster: { ...cluster, members },
 			})
 			: host;
 	});
 	const serving = servingAfter(step);
-	const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_9__/* .certifiedIn */ .p8)(step.stages);
+	const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .certifiedIn */ .p8)(step.stages);
 	const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
 	// The marker files of a downgrade stay until all members run the same minor release.
-	const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_15__/* .hasDowngradeNote */ .a)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_16__/* .minorOf */ .Hs)(version))).size > 1;
+	const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeNote */ .a)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
 	const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true } : host));
 	const switchesOff = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
 	return {
@@ -13130,10 +13175,10 @@ const observedAfter = (observed, step) => {
 	};
 };
 const historiesAfter = ({ histories, settingsHistories }, { stages }) => {
-	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_17__/* .membersGetting */ .kj)(stages, 'release'), ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove')];
+	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'release'), ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove')];
 	return {
 		...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
-		...(settingsHistories && (0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_17__/* .membersGetting */ .kj)(stages, 'unit').length === 0 && { settingsHistories }),
+		...(settingsHistories && (0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'unit').length === 0 && { settingsHistories }),
 	};
 };
 const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }) => {
@@ -13160,7 +13205,7 @@ const memberListAfter = ({ cluster, hosts }, { stages, target }) => {
 	const published = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'join', 'roll', 'readdress');
 	for (const { name, peerUrl, clientUrl } of target.members.filter(({ name }) => published.includes(name))) {
 		const known = [
-			(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
+			(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .listedAt */ .PL)(cluster, peerUrl)?.id,
 			hosts.find(({ member }) => member === name)?.dataOf?.memberId,
 		];
 		// etcd makes the id of a new member from the time at which it is added.
@@ -13220,8 +13265,8 @@ const hostAfter = ({ unconfirmed, downgradeNote, raftMembers, ...host }, work) =
 		[parts.includes('layout'), withNewLayout],
 		[isIn('join', 'tools') || parts.includes('release'), withRelease],
 		[isIn('join') || parts.includes('ca'), withCa],
-		[(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_9__/* .certifiedIn */ .p8)(work.stages).includes(host.member), withNewCertificate],
-		[isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_10__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
+		[(0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .certifiedIn */ .p8)(work.stages).includes(host.member), withNewCertificate],
+		[isIn('tls-files'), (plain, { target }) => ((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(plain) ? (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .withAddedTlsFiles */ .lK)(plain, target) : plain)],
 		[isIn('join', 'relocate') || parts.includes('unit') || items.some((item) => 'unit' in item), withUnit],
 		[isIn('join', 'relocate', 'correct'), withDataAndEnabled],
 		[isIn('correct'), withPrivateKey],
@@ -13245,7 +13290,7 @@ const withNewLayout = ({ adopted, destination, account, handshake, quotaBytes, .
 		return host;
 	const { binDir, caDir, binaries, files, exposed = [] } = destination;
 	const { layout } = work.target;
-	const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_13__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
+	const { environment = { given: [] }, service } = (0,_state_old_unit_js__WEBPACK_IMPORTED_MODULE_14__/* .withoutOldUnit */ .oO)({ ...host, adopted }, layout);
 	const moved = { ...host, environment, service, binDir, caDir, binaries, files, exposed };
 	return [withRelease, withCa, withPrivateKey, withUnit, withDataAndEnabled].reduce((changed, effect) => effect(changed, work), moved);
 };
@@ -13274,7 +13319,7 @@ const withPrivateKey = (host, { target: { layout } }) => {
 };
 const withUnit = (host, { units }) => {
 	const planned = units.find(({ member }) => member === host.member);
-	if (planned?.flags && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .isAdopted */ .YP)(host))
+	if (planned?.flags && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host))
 		return withDropIn(host, planned);
 	const text = planned?.settled ?? '';
 	const unit = { mode: '644', owner: 'root', text };
@@ -13288,7 +13333,7 @@ const withDataAndEnabled = (host, { target, member, cluster }) => {
 		mode: '700',
 		owner: target.layout.serviceUser,
 	});
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_12__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_13__/* .listedAt */ .PL)(cluster, member.peerUrl);
 	return {
 		...host,
 		...(row && { dataOf: { clusterId: cluster.clusterId, memberId: row.id } }),
@@ -13321,7 +13366,7 @@ const withDropIn = (host, { settled: unitText, config }) => {
 	const { adopted, service } = host;
 	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const files = { dropIn: unitText, ...(config !== undefined && { config }) };
-	const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_11__/* .startOf */ .GH)(host), (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(paths.dropIn), files);
+	const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host), (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(paths.dropIn), files);
 	const override = {
 		unitText,
 		...(config !== undefined && { config: { path: paths.config, lines: config } }),
@@ -15224,4 +15269,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '034100cb8a220b13c1b76b148fe603bb41abf42752ea892d504aa2a170ec7ad9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9308289c08a90e5eff66960c89c292472e66cb53c738a9f4d0d60b1600a4d425') throw new Error('etcd-deploy was updated during this run; run it again');

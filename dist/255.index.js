@@ -2425,7 +2425,7 @@ const rollTask = ({ desired, observed, plan }) => {
 	const upgradesFrom = plan.upgrade && (0,crashes/* versionBeforeUpgrade */.S)(plan.upgrade);
 	const changedEarlier = [
 		...(plan.upgrade?.from ?? []).filter(({ version }) => upgradesFrom && version === plan.upgrade?.to),
-		...(0,staged_settings/* membersAhead */.Fs)(observed, (0,staged_settings/* membersGetting */.kj)(plan.stages, 'unit'), plan.rollout?.remaining),
+		...(0,staged_settings/* membersWhoseSettingsSpread */.Kp)(plan, observed, desired.etcd.args),
 	].map(({ member }) => member);
 	return {
 		members: desired.members.map((member) => ({
@@ -13175,4 +13175,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '034100cb8a220b13c1b76b148fe603bb41abf42752ea892d504aa2a170ec7ad9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9308289c08a90e5eff66960c89c292472e66cb53c738a9f4d0d60b1600a4d425') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -437,6 +437,8 @@ var settings_settings = __webpack_require__(42445);
 var finding = __webpack_require__(91071);
 // EXTERNAL MODULE: ./src/host/start-history.ts + 1 modules
 var start_history = __webpack_require__(33555);
+// EXTERNAL MODULE: ./src/plan/release/point-of-no-return.ts
+var point_of_no_return = __webpack_require__(66128);
 // EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
 var staged_settings = __webpack_require__(21745);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
@@ -462,9 +464,13 @@ var host_collector = __webpack_require__(46902);
 
 
 
+
 const withHistories = async (observed, sites, done, next) => {
 	const members = memberVersions(observed);
-	const isLater = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version));
+	// If the last old member is lost, only the plan shows that the others are ahead.
+	const [completed] = next.kind === 'ready' ? (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(next)) : [];
+	const isLater = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
+		(completed !== undefined && !completed.isAssumed && (0,cluster_version/* compareMinors */.I2)(version, `${completed.from}.0`) > 0);
 	if (!members.some(({ version }) => isLater(version)) && !dependsOnHistories(next))
 		return observed;
 	const read = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
@@ -797,4 +803,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '034100cb8a220b13c1b76b148fe603bb41abf42752ea892d504aa2a170ec7ad9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9308289c08a90e5eff66960c89c292472e66cb53c738a9f4d0d60b1600a4d425') throw new Error('etcd-deploy was updated during this run; run it again');

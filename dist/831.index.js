@@ -1210,7 +1210,7 @@ const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout';
 const SETTINGS_ENDED_ENTRY = 'staged settings ended';
 const rolledEntry = (version, changes) => `${ROLLED_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`;
 const ACCEPT_CRASH = { ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('restart'), isFirst: true };
-const ROLL_BACK_SETTINGS = 'restoring the previous settings';
+const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values';
 const rollBackVersion = (previous) => `setting version to ${previous ?? 'the previous release'}`;
 const crashAdvice = (member, rollBack) => `find the cause in the journal of ${member}; then either roll back by ${rollBack} and removing stop-after, ` +
 	'or accept the crash with the restart operation, which restarts every member, and deploy again';
@@ -42181,4 +42181,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '034100cb8a220b13c1b76b148fe603bb41abf42752ea892d504aa2a170ec7ad9') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '9308289c08a90e5eff66960c89c292472e66cb53c738a9f4d0d60b1600a4d425') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -81,7 +81,9 @@ describe('a member that crashes after its upgrade and is running again', () => {
   it('stops staged settings with the advice that the next plan would give', async () => {
     const { crash, after, go } = rolling(OLD)
     const { facts } = await failureOf(go(after('after etcd-2', crash), { stagesSettings: true }))
-    expect(facts.next).toContain('roll back by restoring the previous settings and removing stop-after')
+    expect(facts.next).toContain(
+      'roll back by giving the changed settings their previous values and removing stop-after',
+    )
   })
 
   it('rolls back the next member if its new files are already in place', async () => {

@@ -47,6 +47,12 @@ const planWith = async (
   return plan(await withHistories(observed, sites, undefined, plan(observed)))
 }
 
+const withoutMember = (index: number): Partial<Desired> => ({
+  members: w.members.toSpliced(index, 1),
+  leaving: [w.members[index]!],
+  roll: { ...w.desired.roll, allowDowntime: true },
+})
+
 const crashOf = (member: string, ...facts: string[]) => [finding('crashed-since-change', member, ...facts)]
 
 describe('a staged upgrade whose first member has crashed', () => {
@@ -90,15 +96,32 @@ describe('a staged upgrade whose first member has crashed', () => {
     expect(readyOf(await planWith(journals, observed, { stopAfter: 1 })).remaining).toEqual([second, third])
   })
 
+  it('can be rolled back by a run that also removes the crashed member', async () => {
+    const asked = { ...withoutMember(1), release: { ...w.desired.release, version: OLD } }
+    expect(findingsOf(await planWith([[UPGRADE], [UPGRADE, CRASH]], running(NEW, NEW, OLD), asked))).toEqual(
+      [],
+    )
+  })
+
+  it('is not completed by replacing the lost last old member, and advises the rollback', async () => {
+    const { hosts, ...rest } = running(NEW, NEW, OLD)
+    const observed = {
+      ...rest,
+      hosts: [...hosts.slice(0, 2), w.bareHost(w.members[2]!)],
+      cluster: { ...cluster, statuses: statuses(0, [NEW, NEW]).slice(0, 2) },
+      clusterVersion: '3.5.0',
+    }
+    expect(findingsOf(await planWith([[UPGRADE, CRASH], [UPGRADE], []], observed))).toMatchObject([
+      { kind: 'crashed-since-change', member: first, advice: { asBefore: ['version'] } },
+    ])
+    expect(findingsOf(await planWith([[UPGRADE], [UPGRADE], []], observed))).toEqual([])
+  })
+
   it.each([
     ['the last old member', 2],
     ['the crashed member', 1],
   ])('does not remove %s', async (_, index) => {
-    const asked = {
-      members: w.members.toSpliced(index, 1),
-      leaving: [w.members[index]!],
-      roll: { ...w.desired.roll, allowDowntime: true },
-    }
+    const asked = withoutMember(index)
     const observed = running(NEW, NEW, OLD)
     expect(findingsOf(await planWith([[UPGRADE], [UPGRADE, CRASH]], observed, asked))).toEqual(
       crashOf(second),
@@ -128,7 +151,6 @@ describe('a change of settings', () => {
     ['that member was repaired since', [[...staged, REPAIR]], lacking(1, 2)],
     ['that member was replaced since', [[...staged, JOIN]], lacking(1, 2)],
     ['that member got further settings since', [[...staged, STAGE]], lacking(1, 2)],
-    ['all members would get further settings', [staged], lacking(0, 1, 2)],
     ['only the last member is left', [staged, [BOOTSTRAP, STAGE]], lacking(2)],
     ['1.2.0 staged it', [[BOOTSTRAP, OLD_FORMAT, CRASH]], lacking(1, 2)],
     ['the journal has only the crash', [[CRASH]], lacking(1, 2)],
@@ -155,8 +177,29 @@ describe('a change of settings', () => {
       lacking(0),
     ],
     ['it undoes a manual edit of another member', [[BOOTSTRAP, STAGE, ENDED, CRASH]], lacking(1)],
+    ['it gives all members other settings, the crashed one too', [staged], lacking(0, 1, 2)],
+    [
+      'it rolls back a member that joined with the staged settings',
+      [staged, undefined, [JOIN]],
+      lacking(0, 2),
+    ],
     ['it is new to all members', [[OLD_FORMAT, CRASH]], lacking(0, 1, 2)],
   ])('goes ahead if %s', async (_, journals, observed) => {
     expect(findingsOf(await planWith(journals, observed))).toEqual([])
+  })
+
+  it('is refused if all members would get the flag of the crashed member along with another one', async () => {
+    const args = [
+      { name: 'max-txn-ops', value: '200' },
+      { name: 'max-wals', value: '9' },
+    ]
+    const observed = changed({
+      0: (host) => ({
+        ...otherSettings(host),
+        process: { ...host.process!, argv: [...host.process!.argv, '--max-txn-ops=200'] },
+      }),
+    })
+    const plan = await planWith([staged], observed, { etcd: { ...w.desired.etcd, args } })
+    expect(findingsOf(plan)).toEqual(crashOf(first))
   })
 })

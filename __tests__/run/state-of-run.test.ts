@@ -1,18 +1,14 @@
-import { beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { Failure } from '../../src/failure.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { decideNextStep } from '../../src/run/deploy/decide.js'
+import * as operation from '../../src/run/deploy/deploy.js'
 import { failureBeforeAnyChange } from '../../src/run/locate/search.js'
 import { performOperation } from '../../src/run/operations.js'
 import type { Progress, Run } from '../../src/run/run.js'
 import * as w from '../plan/world.js'
 
-const { deploy } = vi.hoisted(() => ({ deploy: vi.fn<(run: Run) => void>() }))
-vi.mock('../../src/run/lazy.js', async (original) => ({
-  ...(await original<object>()),
-  loadDeploy: () => Promise.resolve({ deploy }),
-}))
-beforeEach(() => void deploy.mockReset())
+afterEach(() => void vi.restoreAllMocks())
 
 const [first, second] = w.names as [string, string]
 const stage = (kind: 'revert-leftovers' | 'start', ...members: string[]): Stage => ({
@@ -31,7 +27,7 @@ const stateAfter = async (work: Partial<Progress>, fail: (run: Run) => unknown) 
     progress: { ...work },
     startedAt: w.now,
   } as unknown as Run
-  deploy.mockImplementation(fail)
+  vi.spyOn(operation, 'deploy').mockImplementation((begun) => Promise.resolve(void fail(begun)))
   const error: unknown = await performOperation(run, desired).catch((thrown: unknown) => thrown)
   expect(error).toBeInstanceOf(Failure)
   return (error as Failure).facts.state

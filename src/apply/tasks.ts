@@ -9,12 +9,7 @@ import { membersWithOutdatedList } from '../plan/members/outdated-list.js'
 import { bringsMembersBack } from '../plan/plan.js'
 import { stoppedMembersToMove } from '../plan/recovery/start-elsewhere.js'
 import { versionBeforeUpgrade } from '../plan/release/crashes.js'
-import {
-  membersAhead,
-  membersGetting,
-  rolledChanges,
-  stagesSettings,
-} from '../plan/release/staged-settings.js'
+import { membersWhoseSettingsSpread, rolledChanges, stagesSettings } from '../plan/release/staged-settings.js'
 import { type Item, membersIn, type Renewal } from '../plan/stage.js'
 import { hostOf, isMemberDown } from '../plan/state/hosts.js'
 import { listedAt } from '../plan/state/member-list.js'
@@ -61,7 +56,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
   const upgradesFrom = plan.upgrade && versionBeforeUpgrade(plan.upgrade)
   const changedEarlier = [
     ...(plan.upgrade?.from ?? []).filter(({ version }) => upgradesFrom && version === plan.upgrade?.to),
-    ...membersAhead(observed, membersGetting(plan.stages, 'unit'), plan.rollout?.remaining),
+    ...membersWhoseSettingsSpread(plan, observed, desired.etcd.args),
   ].map(({ member }) => member)
   return {
     members: desired.members.map((member) => ({

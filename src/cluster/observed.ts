@@ -169,7 +169,7 @@ export interface Observed {
   readonly snapshots?: SnapshotListing
   /** The upgraded members; read only while an upgrade is unfinished. */
   readonly histories?: readonly MemberHistory[]
-  /** The members that have data; read only if a deploy changes or removes members, or their versions differ. */
+  /** The members that have data; read only if a deploy changes or removes members, or versions differ. */
   readonly settingsHistories?: readonly SettingsHistory[]
   /** One for each host; read only for `restart` and `reboot`. */
   readonly boots?: readonly BootFacts[]

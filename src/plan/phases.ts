@@ -59,7 +59,7 @@ export const planNextStep = (inputs: Desired, observed: Observed, options: PlanO
   const other = planOtherOperation(asked, observed, options.now)
   const step = other
     ? marked(other)
-    : withCrashesChecked(marked(planDeployStep(asked, observed, options)), observed)
+    : withCrashesChecked(marked(planDeployStep(asked, observed, options)), asked, observed)
   return withUsersLast(withV2KeyChecks(checks.withLoginChecked(step, observed), observed), observed)
 }
 

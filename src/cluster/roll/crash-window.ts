@@ -46,8 +46,8 @@ export const lastRestart = (entries: readonly OwnEntry[]): number =>
   entries.findLast((entry) => begins(entry, ROLLED_ENTRY, RESTARTED_ENTRY))?.index ?? Infinity
 
 /**
- * Returns the window that begins at `entry`. If the member joined during a rollout and the journal has nothing
- * from before that, it may replace a member that crashed with this change.
+ * Returns the window that begins at `entry`. If the member joined during a rollout and the journal has
+ * nothing from before that, it may replace a member that crashed with this change.
  */
 const windowAt = ({ index }: OwnEntry, entries: readonly OwnEntry[]): CrashWindow => {
   const [first, ...later] = entries.filter(

@@ -24,8 +24,8 @@ export interface MemberHistory {
 
 export interface SettingsHistory extends MemberHistory {
   /**
-   * `staged`: a rollout that has not ended gave the member its settings. `unknown`: the journal is incomplete,
-   * the member has joined since, or a release before 1.3.0 wrote the entry.
+   * `staged`: a rollout that has not ended gave the member its settings. `unknown`: the journal is
+   * incomplete, the member has joined since, or a release before 1.3.0 wrote the entry.
    */
   readonly state: 'staged' | 'settled' | 'unknown'
 }
@@ -40,7 +40,7 @@ export interface MemberEvidence extends Pick<MemberHistory, 'member' | 'version'
   readonly latencyMs?: number | undefined
 }
 
-/** The beginnings of the audit entries that a history is made of. Hosts store them, so they must not change. */
+/** How the audit entries of a history begin. Hosts have stored these texts, so they must not change. */
 export const ROLLED_ENTRY = 'rolled, serves'
 export const RESTARTED_ENTRY = 'restarted, and healthy again'
 export const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,'
@@ -58,7 +58,7 @@ export const rolledEntry = (version: string, changes: readonly RolledChange[] | 
 /** The restart operation is the only way to accept a crash, and needs no login to the host. */
 export const ACCEPT_CRASH: AdvisedRun = { ...runOf('restart'), isFirst: true }
 
-export const ROLL_BACK_SETTINGS = 'restoring the previous settings'
+export const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values'
 
 export const rollBackVersion = (previous: string | undefined): string =>
   `setting version to ${previous ?? 'the previous release'}`

@@ -1,4 +1,5 @@
 /** A rollout does not continue past a member that has crashed with its new version or settings. */
+import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import {
   ACCEPT_CRASH,
@@ -10,10 +11,10 @@ import {
 } from '../../cluster/roll/history.js'
 import { isDowngrade, lowestVersion } from '../../cluster/version.js'
 import { blockedIfAny } from '../blocked.js'
-import { aboutMembers, type Finding, type ReadyPlan, type UpgradePlan } from '../plan.js'
+import { aboutMembers, type Finding, type ReadyPlan, type RunRemedy, type UpgradePlan } from '../plan.js'
 import { membersIn, stagesBeforeReplan } from '../stage.js'
 import type { PlanFor } from '../step.js'
-import { membersAhead, membersGetting } from './staged-settings.js'
+import { membersGetting, membersWhoseSettingsSpread, triesOutFlag } from './staged-settings.js'
 
 /** A member whose history decides whether a step may go ahead. */
 interface Witness {
@@ -23,18 +24,23 @@ interface Witness {
 }
 
 /** Refuses a step that continues a rollout. Unfinished work goes first, and a new plan follows it. */
-export const withCrashesChecked = (step: PlanFor, observed: Observed): PlanFor => {
+export const withCrashesChecked = (step: PlanFor, asked: Desired, observed: Observed): PlanFor => {
   const { plan } = step
   if (plan.kind === 'blocked' || stagesBeforeReplan(plan.stages).length < plan.stages.length) return step
-  const ofRelease = [...ofUpgrade(plan, observed), ...ofRemovalInUpgrade(plan, observed)]
-  const findings = ofRelease.flatMap((witness) => crashFindings(witness, plan, observed))
-  const ofSettings = ofStagedSettings(plan, observed)
+  // A rollback is never refused, and nothing could accept the crash of a member that is down and leaves.
+  const counts = ({ member, version }: MemberHistory): boolean =>
+    !isDowngrade([version], asked.release.version) &&
+    (asked.members.some(({ name }) => name === member) ||
+      observed.cluster?.statuses?.some((status) => status.member === member) === true)
+  const ofRelease = (observed.histories ?? [])
+    .filter(counts)
+    .flatMap((history) => upgradeWitness(history, plan, observed) ?? [])
+  const ofSettings = settingsWitnesses(plan, asked, observed).filter(({ history }) => counts(history))
+  const findingsOf = (witnesses: readonly Witness[]): readonly Finding[] =>
+    witnesses.flatMap((witness) => crashFindings(witness, plan, observed))
   const refusal =
-    blockedIfAny('the upgrade cannot continue', findings) ??
-    blockedIfAny(
-      'the rollout cannot continue',
-      ofSettings.flatMap((witness) => crashFindings(witness, plan, observed)),
-    )
+    blockedIfAny('the upgrade cannot continue', findingsOf(ofRelease)) ??
+    blockedIfAny('the rollout cannot continue', findingsOf(ofSettings))
   if (refusal) return { ...step, plan: refusal }
   const unknown = [...ofRelease, ...ofSettings].flatMap(({ history }) =>
     history.isPartial ? `${history.member}: ${describeCrashes(history)}` : [],
@@ -43,58 +49,68 @@ export const withCrashesChecked = (step: PlanFor, observed: Observed): PlanFor =
   return unknown.length === 0 ? step : { ...step, plan: { ...plan, warnings } }
 }
 
-const upgraded = (history: MemberHistory, previous: string | undefined): Witness => ({
-  history,
-  change: 'the upgrade',
-  rollBack: rollBackVersion(previous),
-})
-
-const ofUpgrade = ({ upgrade, rollout, stages }: ReadyPlan, { histories = [] }: Observed): Witness[] => {
-  const previous = upgrade && versionBeforeUpgrade(upgrade)
-  if (upgrade === undefined || previous === undefined) return []
-  return histories.flatMap((history) => {
-    // After its replacement, a member may get the version again within its stage. Its crashes still count.
-    if (rollout && membersGetting(stages, 'release').every((member) => member === history.member)) return []
-    if (history.version === upgrade.to) return upgraded(history, previous)
-    // In a cluster with mixed versions, a later release for the crashed member may be the fix.
-    return upgrade.from.every(({ version }) => version === history.version)
-      ? upgraded(history, undefined)
-      : []
+const upgradeWitness = (history: MemberHistory, plan: ReadyPlan, observed: Observed): Witness | undefined => {
+  const { upgrade, rollout, stages, completesUpgrade } = plan
+  const { member, version } = history
+  const witness = (previous?: string): Witness => ({
+    history,
+    change: 'the upgrade',
+    rollBack: rollBackVersion(previous),
   })
-}
-
-/** Removing a crashed member would take its history along, and removing all old ones ends the upgrade. */
-const ofRemovalInUpgrade = (plan: ReadyPlan, observed: Observed): Witness[] => {
-  const { histories = [], cluster: { statuses = [] } = {} } = observed
+  const previous = upgrade && versionBeforeUpgrade(upgrade)
+  if (upgrade && previous !== undefined) {
+    // After its replacement, a member may get the version again within its stage. Its crashes still count.
+    if (rollout && membersGetting(stages, 'release').every((name) => name === member)) return undefined
+    if (version === upgrade.to) return witness(previous)
+    // In a cluster with mixed versions, a later release for the crashed member may be the fix.
+    return upgrade.from.every((now) => now.version === version) ? witness() : undefined
+  }
+  const { statuses = [] } = observed.cluster ?? {}
+  const oldest = lowestVersion(statuses.map((status) => status.version))
+  // Without a leader, or if the upgrade may be complete already, there is no rollback to advise.
+  const losesWayBack =
+    completesUpgrade !== undefined && !completesUpgrade.isAssumed && statuses.some(({ isLeader }) => isLeader)
+  if (losesWayBack)
+    return witness(version === oldest ? `the previous ${completesUpgrade.from} release` : oldest)
   const removed = removedByChoice(plan, observed)
-  const oldest = lowestVersion(statuses.map(({ version }) => version))
-  const keepsOld =
-    membersIn(plan.stages, 'join').length > 0 ||
-    statuses.some(({ member, version }) => version === oldest && !removed.includes(member))
-  return histories
-    .filter(({ version }) => removed.length > 0 && version !== oldest)
-    .filter(({ member }) => removed.includes(member) || !keepsOld)
-    .map((history) => upgraded(history, oldest))
+  const endsPatch =
+    membersIn(stages, 'join').length === 0 &&
+    statuses.every((status) => status.version !== oldest || removed.includes(status.member))
+  return version !== oldest && removed.length > 0 && (removed.includes(member) || endsPatch)
+    ? witness(oldest)
+    : undefined
 }
 
-/** While a member is down, a removal may be the repair, and the restart operation cannot accept a crash. */
+/**
+ * Removing a crashed member would drop its history. While a member is down, a removal may be the repair, and
+ * the restart operation cannot accept a crash.
+ */
 const removedByChoice = ({ stages }: ReadyPlan, observed: Observed): readonly string[] =>
   isMemberDown(observed) ? [] : membersIn(stages, 'remove')
 
 const isMemberDown = ({ cluster }: Observed): boolean =>
   cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length
 
-const ofStagedSettings = (plan: ReadyPlan, observed: Observed): Witness[] => {
-  // Going back to an older release is never refused, whichever flags change with it.
-  if (plan.upgrade && versionBeforeUpgrade(plan.upgrade) === undefined) return []
-  const ahead = membersAhead(observed, membersGetting(plan.stages, 'unit'), plan.rollout?.remaining)
+const settingsWitnesses = (plan: ReadyPlan, asked: Desired, observed: Observed): readonly Witness[] => {
+  const spreading = membersWhoseSettingsSpread(plan, observed, asked.etcd.args)
   const removed = removedByChoice(plan, observed)
-  return (observed.settingsHistories ?? [])
-    .filter(
-      (history) =>
-        ahead.includes(history) || (history.state === 'staged' && removed.includes(history.member)),
-    )
-    .map((history) => ({ history, change: 'its settings changed', rollBack: ROLL_BACK_SETTINGS }))
+  // A removal that is part of a rollback requests none of the member's flags that the others lack.
+  const dropped = (observed.settingsHistories ?? []).filter(
+    ({ member, state }) =>
+      state === 'staged' &&
+      removed.includes(member) &&
+      triesOutFlag(
+        observed,
+        member,
+        asked.members.map(({ name }) => name),
+        asked.etcd.args,
+      ),
+  )
+  return [...new Set([...spreading, ...dropped])].map((history) => ({
+    history,
+    change: 'its settings changed',
+    rollBack: ROLL_BACK_SETTINGS,
+  }))
 }
 
 const crashFindings = (
@@ -107,21 +123,29 @@ const crashFindings = (
   if (unread !== undefined)
     return [{ kind: 'crashes-unknown', about, problem: unread, next: 'run again once its host responds' }]
   if (crashes === 0) return []
+  const problem = `etcd ${version} has crashed since ${change}: ${describeCrashes(history)}`
+  return [{ kind: 'crashed-since-change', about, problem, ...crashRemedy(member, rollBack, plan, observed) }]
+}
+
+/** The restart operation needs every member to be up, and every host to have a member. */
+const crashRemedy = (member: string, rollBack: string, plan: ReadyPlan, observed: Observed): RunRemedy => {
   const next = crashAdvice(member, rollBack)
-  // The restart operation needs every member to be up, and every host to have a member.
-  const remedy = isMemberDown(observed)
-    ? {
-        next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
-        advice: { set: { 'stop-after': '1' }, isFirst: true as const },
-      }
-    : membersIn(plan.stages, 'join', 'remove').length > 0
-      ? {
+  if (!isMemberDown(observed))
+    return membersIn(plan.stages, 'join', 'remove').length === 0
+      ? { next, advice: ACCEPT_CRASH }
+      : {
           next: `${next}; for the restart, list the present members in hosts`,
           advice: { ...ACCEPT_CRASH, asBefore: ['hosts'] },
         }
-      : { next, advice: ACCEPT_CRASH }
-  const problem = `etcd ${version} has crashed since ${change}: ${describeCrashes(history)}`
-  return [{ kind: 'crashed-since-change', about, problem, ...remedy }]
+  if (plan.completesUpgrade?.removed.length)
+    return {
+      next: `find the cause in the journal of ${member}; then roll back by ${rollBack} and removing stop-after, and repeat the upgrade once all members are up`,
+      advice: { set: { 'stop-after': '' }, asBefore: ['version'], isFirst: true },
+    }
+  return {
+    next: `${next}; before a restart, start the members that are down by deploying with stop-after 1`,
+    advice: { set: { 'stop-after': '1' }, isFirst: true },
+  }
 }
 
 /** Returns the version of the members that are not upgraded yet; undefined for a downgrade or rollback. */

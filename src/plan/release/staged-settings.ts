@@ -3,8 +3,10 @@
  * member also differs from the others before a rollback, and after a manual edit. So a restart records in the
  * journal that its settings are staged, and the run that ends the rollout records that on every host.
  */
+import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RolledChange, SettingsHistory } from '../../cluster/roll/history.js'
+import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
 import type { Restarted, Stage } from '../stage.js'
 
@@ -14,6 +16,10 @@ export const membersGetting = (stages: readonly Stage[], part: Restarted): reado
       ? stage.items.filter(({ parts }) => parts.includes(part)).map(({ member }) => member)
       : [],
   )
+
+/** The new release of an adopted member also changes its unit. The history of the upgrade covers that. */
+const membersGettingOnlySettings = (stages: readonly Stage[]): readonly string[] =>
+  membersGetting(stages, 'unit').filter((member) => !membersGetting(stages, 'release').includes(member))
 
 type Step = Pick<ReadyPlan, 'stages' | 'rollout'>
 
@@ -45,6 +51,38 @@ export const membersAhead = (
   })
 }
 
+/** Checks whether `member` has one of the requested flags, and one of the `others` does not. */
+export const triesOutFlag = (
+  { hosts }: Observed,
+  member: string,
+  others: readonly string[],
+  requested: readonly EtcdFlag[],
+): boolean => {
+  const has = (name: string, flag: EtcdFlag): boolean =>
+    hosts
+      .filter((host) => host.member === name)
+      .some(
+        (host) => lastFlag(knownSettings(host) ?? unitSettings(host)?.known ?? [], flag.name) === flag.value,
+      )
+  return requested.some((flag) => has(member, flag) && others.some((other) => !has(other, flag)))
+}
+
+/** Returns the members whose staged settings a step gives to a further member. */
+export const membersWhoseSettingsSpread = (
+  { stages, rollout }: Step,
+  observed: Observed,
+  requested: readonly EtcdFlag[],
+): readonly SettingsHistory[] => {
+  const changing = membersGetting(stages, 'unit')
+  const outdated = [...changing, ...(rollout?.remaining ?? [])]
+  const ahead = membersAhead(observed, membersGettingOnlySettings(stages), outdated)
+  return (observed.settingsHistories ?? []).filter((history) => {
+    if (ahead.includes(history) && !outdated.includes(history.member)) return true
+    // Other settings for this member may be the rollback or the fix, unless they keep its staged flag.
+    return isStaged(history) && triesOutFlag(observed, history.member, changing, requested)
+  })
+}
+
 /** Checks whether the settings that a step gives to members belong to a staged rollout. */
 export const stagesSettings = (plan: Step, { settingsHistories = [] }: Observed): boolean =>
   membersGetting(plan.stages, 'unit').length > 0 &&
@@ -56,7 +94,7 @@ export const endsStagedSettings = (plan: Step, observed: Observed): boolean =>
 
 /** Returns what the journal records about the restart of a member. */
 export const rolledChanges = (plan: Step, observed: Observed, member: string): readonly RolledChange[] => {
-  const gets = (part: Restarted): boolean => membersGetting(plan.stages, part).includes(member)
-  const settings = stagesSettings(plan, observed) ? 'staged-settings' : 'settings'
-  return [...(gets('release') ? (['version'] as const) : []), ...(gets('unit') ? ([settings] as const) : [])]
+  if (membersGetting(plan.stages, 'release').includes(member)) return ['version']
+  if (!membersGetting(plan.stages, 'unit').includes(member)) return []
+  return [stagesSettings(plan, observed) ? 'staged-settings' : 'settings']
 }

@@ -3,14 +3,15 @@ import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { MemberEvidence, MemberHistory } from '../../cluster/roll/history.js'
-import { isDowngrade } from '../../cluster/version.js'
+import { compareMinors, isDowngrade } from '../../cluster/version.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { errorClause } from '../../failure.js'
 import { causeWithEvidence } from '../../health/finding.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { type MemberHistories, readMemberHistory } from '../../host/start-history.js'
-import { allStages, type Plan, type ReadyPlan } from '../../plan/plan.js'
+import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../plan/plan.js'
+import { completedUpgrades } from '../../plan/release/point-of-no-return.js'
 import { membersAhead, membersGetting } from '../../plan/release/staged-settings.js'
 import { membersIn } from '../../plan/stage.js'
 import { servedVersion } from '../../plan/state/versions.js'
@@ -20,9 +21,8 @@ import { hostCollector } from '../health/host-collector.js'
 import { type Run, runFor } from '../run.js'
 
 /**
- * Adds the members' histories if their versions differ, or if `next`, the plan without histories, changes
- * versions or settings or removes a member. Otherwise it asks no host. `done` is the previous step of this
- * run.
+ * Adds the members' histories if an upgrade is unfinished, or if `next`, the plan without histories, changes
+ * versions or settings or removes a member. Otherwise it asks no host. `done` is the run's previous step.
  */
 export const withHistories = async (
   observed: Observed,
@@ -31,7 +31,11 @@ export const withHistories = async (
   next: Plan,
 ): Promise<Observed> => {
   const members = memberVersions(observed)
-  const isLater = (version: string): boolean => members.some((other) => isDowngrade([version], other.version))
+  // If the last old member is lost, only the plan shows that the others are ahead.
+  const [completed] = next.kind === 'ready' ? completedUpgrades(stepsIn(next)) : []
+  const isLater = (version: string): boolean =>
+    members.some((other) => isDowngrade([version], other.version)) ||
+    (completed !== undefined && !completed.isAssumed && compareMinors(version, `${completed.from}.0`) > 0)
   if (!members.some(({ version }) => isLater(version)) && !dependsOnHistories(next)) return observed
   const read = await Promise.all(
     members.flatMap(({ member, version }) =>
