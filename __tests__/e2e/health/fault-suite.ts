@@ -127,14 +127,15 @@ export const testFaults = <Id extends string>(
 const verifyFault = async (fault: Fault, target: Target, injected: Injected): Promise<void> => {
   const { hosts = [target.follower], says, listed, fix } = injected
   const members = hosts === 'any' ? undefined : hosts.length > 0 ? hosts.map(target.name) : ['']
+  const modes = MODES.filter((mode) => mode !== 'diagnose' || !fault.hasNoDiagnosis)
   const command = printedCommand(target)
   try {
     const checks = await Promise.all(
-      MODES.map((mode) => target.check(mode, listed && inputsListing(target, listed, mode))),
+      modes.map((mode) => target.check(mode, listed && inputsListing(target, listed, mode))),
     )
     const wrong = checks.flatMap((checked) => mismatches(fault, members, checked))
     expect.soft(wrong, wrong.join('\n')).toEqual([])
-    const { findings } = checks[MODES.indexOf('root')]!
+    const { findings } = checks[modes.indexOf('root')]!
     if (says) expect.soft(findings.map(({ message }) => message).join('\n')).toMatch(says)
     // The clients may restart a member, which the CLI's check must not see.
     await command
@@ -199,7 +200,8 @@ const mismatches = (
       .filter(({ kind }) => kind !== 'recent-outage' && !fault.sideEffects?.includes(kind))
       .map((found) => `wrongly reports ${Object.values(found).join(' ')}`),
     ...(mode === 'diagnose' ? missingInDiagnosis(result, findings) : []),
-    ...(expected.unchecked ?? [])
+    // A diagnosis lists what it has not checked only as text.
+    ...((mode !== 'diagnose' && expected.unchecked) || [])
       .filter((kind) => !unchecked.includes(kind))
       .map((kind) => `does not list ${kind} as not checked`),
     ...(result.exitCode === exitCode ? [] : [`exits with ${result.exitCode}: ${result.outputs['failure']}`]),

@@ -21,6 +21,8 @@ export interface Fault {
   readonly sideEffects?: readonly string[]
   /** What the independent clients must find lost. This shows that both the injection and the clients work. */
   readonly clientsLose?: readonly Capability[]
+  /** `diagnose` refuses a cluster in this state, so it is not run. */
+  readonly hasNoDiagnosis?: true
 }
 
 type Modes = Pick<Fault, 'root' | 'withoutRoot' | 'endpoints'>
@@ -268,27 +270,31 @@ export const MISTAKES = {
     title: 'Each host runs a cluster of its own, all with the same IDs',
     ...everywhere({ errors: ['cluster', 'data'] }),
     withoutRoot: { errors: ['leader', 'members'] },
-    sideEffects: ['members'],
+    sideEffects: ['members', 'peer-link'],
     clientsLose: ['read'],
   },
 } satisfies Record<string, Fault>
 
+/** `diagnose` also reports that the unit has no sandbox, as `settings`. */
 export const ADOPTED_FAULTS = {
   allFailToStart: {
     title: 'No member of an adopted cluster can start',
     ...downBecause('stopped'),
     sideEffects: ['restarts', 'boot'],
     clientsLose: ['connect'],
+    hasNoDiagnosis: true,
   },
   unresolvedPeers: {
     title: 'The names in the peer URLs no longer resolve',
     ...onlyRoot('warnings', 'peer-link'),
+    sideEffects: ['settings'],
     clientsLose: ['rejoin'],
   },
   peerCertificatesExpired: {
     title: 'Only the peer certificates have expired',
     ...everywhere({ unchecked: ['peer-link'] }),
     root: { warnings: ['certificates'] },
+    sideEffects: ['settings'],
     clientsLose: ['rejoin'],
   },
 } satisfies Record<string, Fault>
