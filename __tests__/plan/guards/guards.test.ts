@@ -197,7 +197,7 @@ describe('expect-cluster-id', () => {
     expect([clusterId, 'def', 'abc'].map(kindsFor)).toEqual([[], [], ['unexpected-cluster']])
   })
 
-  it.each([{ unprovenSwitch: 'def' }, { moving: true, unconfirmed: true }] as const)(
+  it.each([{ unprovenSwitch: 'def' }, { unconfirmed: true }, { moving: true, unconfirmed: true }] as const)(
     "is checked before finishing another cluster's interrupted work on one listed host: %o",
     (marker) => {
       const observed = serving(() => ({ ...marker, dataOf: { ...dataOf, clusterId: 'def' } }))

@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest'
+import { ROLL_RULES } from '../../src/engine/engine.js'
+import type { ClusterDriver } from '../../src/engine/port.js'
+import { RESERVE_MS, revertAndExplain } from '../../src/engine/revert.js'
+import { rollEngine } from '../../src/engine/roll.js'
+import { createState } from '../../src/engine/work.js'
+import { failureOf, POLICY, setUp } from './rolling.fixture.js'
+
+const MEMBER = 'etcd-2'
+const TIMER_SECONDS = 60
+
+/** Starts the rollback timer of a member, and swaps in the files of `version`. */
+const startChange = async (version?: string) => {
+  const { cluster, run, task, calls } = setUp(['good', 'good', 'good'], version)
+  await run.world.arm(MEMBER, TIMER_SECONDS)
+  const armedUntil = cluster.now + TIMER_SECONDS * 1000
+  await run.world.swap(MEMBER)
+  const stateWith = (driver: Partial<ClusterDriver> = {}) =>
+    createState(task, POLICY, { ...run.world, ...driver }, run.signal, ROLL_RULES, {})
+  return { cluster, driver: run.world, calls, armedUntil, stateWith }
+}
+
+describe('a failed member in a minor upgrade', () => {
+  it.each([
+    ['is rolled back while the cluster accepts its old version', '3.5.16', '3.5.0', true],
+    ['is kept once the cluster rejects its old version', '3.5.16', '3.6.0', false],
+    ['is rolled back to an earlier patch of the new minor version', '3.6.5', '3.6.0', true],
+  ])('%s', async (_, version, clusterVersion, isRolledBack) => {
+    const { driver, calls, armedUntil, stateWith } = await startChange('3.6.15')
+    const seen = { ...(await driver.observe()), clusterVersion }
+    await revertAndExplain(stateWith(), { member: MEMBER, version, armedUntil }, { what: 'it failed', seen })
+    expect(calls().filter((call) => /^(?:revert|disarm)/.test(call))).toEqual([
+      `${isRolledBack ? 'revert' : 'disarm'} ${MEMBER}`,
+    ])
+  })
+})
+
+it('a healthy member is confirmed well before its timer fires if another member stays down', async () => {
+  const { cluster, driver, calls, armedUntil, stateWith } = await startChange()
+  const observe = async () => {
+    const view = await driver.observe()
+    const down = { status: undefined, ready: false, activeState: 'failed' }
+    return {
+      ...view,
+      members: view.members.map((one) => (one.name === 'etcd-3' ? { ...one, ...down } : one)),
+    }
+  }
+  const pending = { member: MEMBER, version: '3.5.16', armedUntil }
+  const failure = await revertAndExplain(stateWith({ observe }), pending, { what: 'it failed' })
+  expect(failure.message).toContain('would take a second member down')
+  expect(calls().at(-1)).toBe(`disarm ${MEMBER}`)
+  expect(armedUntil - cluster.now).toBeGreaterThan(RESERVE_MS / 2)
+})
+
+it('a rollback writes the old peer URL back to the member list', async () => {
+  const { run, task } = setUp(['good', 'good', 'good'])
+  const moves = { id: 'b1', from: 'https://old:2380', to: 'https://new:2380' }
+  const members = task.members.map((one) =>
+    one.name === MEMBER ? { ...one, moves } : { ...one, version: '', roll: false },
+  )
+  const written: string[] = []
+  const driver: ClusterDriver = {
+    ...run.world,
+    readdress: (_, peerUrl) => Promise.resolve(void written.push(peerUrl)),
+    restart: () => Promise.reject(new Error('systemd refused')),
+  }
+  const failure = await failureOf(rollEngine({ ...task, members }, POLICY, driver, run.signal))
+  expect(failure.result.reverted).toBe(MEMBER)
+  expect(written).toEqual([moves.to, moves.from])
+})
+
+it("a run stops if a host has rolled back an earlier run's change since the plan", async () => {
+  const { cluster, run, task } = setUp(['good', 'good', 'good'])
+  await run.world.arm(MEMBER, TIMER_SECONDS)
+  await run.world.swap(MEMBER)
+  cluster.advance(2 * TIMER_SECONDS * 1000)
+  const members = task.members.map((one) => ({
+    ...one,
+    version: '',
+    roll: false,
+    unconfirmed: one.name === MEMBER,
+  }))
+  const failure = await failureOf(rollEngine({ ...task, members }, POLICY, run.world, run.signal))
+  expect(failure.message).toContain('its host has rolled it back since')
+})
