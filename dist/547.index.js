@@ -1827,4 +1827,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9308289c08a90e5eff66960c89c292472e66cb53c738a9f4d0d60b1600a4d425') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '90fcd4bc2b5446b63eb6d93f545f3a02592f5d67f2254469ae3a4f4f75aca5a3') throw new Error('etcd-deploy was updated during this run; run it again');

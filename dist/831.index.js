@@ -24599,9 +24599,9 @@ const overrideRemarks = (host, runs, unasked) => {
 const describeStateBeforeStep = (done) => {
 	if (done === undefined)
 		return 'nothing was changed on any host';
-	const { upgrade, caStep } = done;
+	const { upgrade, rollout, caStep } = done;
 	const now = [
-		...(upgrade === undefined ? [] : [`every member runs etcd ${upgrade.to}`]),
+		...(upgrade === undefined || rollout ? [] : [`every member runs etcd ${upgrade.to}`]),
 		...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
 	];
 	return `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since`;
@@ -42181,4 +42181,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '9308289c08a90e5eff66960c89c292472e66cb53c738a9f4d0d60b1600a4d425') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '90fcd4bc2b5446b63eb6d93f545f3a02592f5d67f2254469ae3a4f4f75aca5a3') throw new Error('etcd-deploy was updated during this run; run it again');

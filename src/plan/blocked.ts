@@ -27,9 +27,9 @@ import {
 /** Describes the state of the hosts before a step begins. `done` is the step before it, if any. */
 export const describeStateBeforeStep = (done?: ReadyPlan): string => {
   if (done === undefined) return 'nothing was changed on any host'
-  const { upgrade, caStep } = done
+  const { upgrade, rollout, caStep } = done
   const now = [
-    ...(upgrade === undefined ? [] : [`every member runs etcd ${upgrade.to}`]),
+    ...(upgrade === undefined || rollout ? [] : [`every member runs etcd ${upgrade.to}`]),
     ...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
   ]
   return `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since`

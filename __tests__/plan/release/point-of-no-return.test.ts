@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { rollTask } from '../../../src/apply/tasks.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { describeStateBeforeStep } from '../../../src/plan/blocked.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
@@ -79,6 +80,7 @@ describe.each([
     ])
     expect(irreversibleIn(plan)).toEqual([])
     expect(readyOf(plan).quorum?.note).toContain('writes stop')
+    expect(describeStateBeforeStep(readyOf(plan))).not.toContain('every member runs')
   })
 
   it('is not undone without allow-downtime, because that restart stops writes', async () =>
