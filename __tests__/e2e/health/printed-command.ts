@@ -18,10 +18,14 @@ export const printedCommand = async (cluster: AtWork): Promise<string | undefine
   return COMMAND_LINE.exec(stdout + stderr)?.[1]
 }
 
-const runCommand = async (cluster: AtWork, command: string): Promise<void> => {
+/** Returns the command that has succeeded. A plan may refuse once, and print a plan with a further option. */
+const runCommand = async (cluster: AtWork, command: string, mayRefuse = false): Promise<string> => {
   if (process.env['E2E_SAY']) console.log(`$ ${command}`)
   const { code, stdout, stderr } = await inShell(await cluster.inputs(''), command, RUN_MS)
+  const advised = COMMAND_LINE.exec(stdout + stderr)?.[1]
+  if (code !== 0 && mayRefuse && advised) return runCommand(cluster, advised)
   expect(code, `${command}\n${stdout}${stderr}`).toBe(0)
+  return command
 }
 
 /** Does the manual steps of the advice, and runs its command as printed. A plan is then applied. */
@@ -39,6 +43,6 @@ export const followAdvice = async (
   }
   // The caller repeats the check itself, and gives the cluster time to recover.
   if (command === undefined || comesFirst || operation === 'health') return
-  await runCommand(cluster, command)
-  if (operation === 'plan') await runCommand(cluster, command.replace('plan', 'deploy'))
+  const succeeded = await runCommand(cluster, command, operation === 'plan')
+  if (operation === 'plan') await runCommand(cluster, succeeded.replace('plan', 'deploy'))
 }
