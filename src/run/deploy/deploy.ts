@@ -14,11 +14,12 @@ export const deploy = (asked: Run, withObserver = withCluster): Promise<void> =>
     const apply = newStepApplier()
     for (let previous: Decision | undefined; ;) {
       const seen = await observeUntilSettled(observe)
-      const decision = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
+      const { observed, decision } = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
         const proposal = await planStep(seen, previous)
-        return approveStep(seen, proposal, previous)
+        return { ...proposal, decision: await approveStep(seen, proposal, previous) }
       })
-      const step = await apply(seen, decision, previous)
+      // The stages need the histories that only the planning has read.
+      const step = await apply({ ...seen, observed }, decision, previous)
       if (step.wasCleanup) continue
       if (decision.target.isFinal) {
         await verifyAndFinish(step)
