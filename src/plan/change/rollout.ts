@@ -7,7 +7,7 @@ import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareMinors, isDowngrade, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
-import { knownSettings } from '../../etcd/settings/settings.js'
+import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny } from '../blocked.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
@@ -65,20 +65,25 @@ const needsChange = (change: MemberChange): boolean =>
   change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change))
 
 /**
- * Members that already have the release, or else the settings, come first, so that neither reaches more
- * members than the limit. Those on another minor version come last. Apart from members that are down, `hosts`
- * decides the rest. The leader must not, or an election would change the plan.
+ * Members that already have the release, or else more of the settings, come first, so that neither reaches
+ * more members than the limit. Those on another minor version come last. Apart from members that are down,
+ * `hosts` decides the rest. The leader must not, or an election would change the plan.
  */
 const inRolloutOrder = (
-  { release }: TargetState,
+  { release, etcd }: TargetState,
   pending: readonly MemberChange[],
 ): readonly MemberChange[] => {
   const distance = ({ version }: MemberChange): number =>
     version === release.version ? 0 : minorOf(version) === minorOf(release.version) ? 1 : 2
+  const missingFlags = ({ host }: MemberChange): number => {
+    const settings = knownSettings(host) ?? unitSettings(host)?.known ?? []
+    return etcd.args.filter(({ name, value }) => lastFlag(settings, name) !== value).length
+  }
   return pending.toSorted(
     (a, b) =>
       distance(a) - distance(b) ||
       Number(a.parts.has('unit')) - Number(b.parts.has('unit')) ||
+      missingFlags(a) - missingFlags(b) ||
       Number(b.down) - Number(a.down),
   )
 }

@@ -100,10 +100,14 @@ const historiesAfter = (
   { histories, settingsHistories }: Observed,
   { stages }: StepWork,
 ): Pick<Observed, 'histories' | 'settingsHistories'> => {
-  const gone = [...membersGetting(stages, 'release'), ...membersIn(stages, 'remove')]
+  const removed = membersIn(stages, 'remove')
+  const gone = [...membersGetting(stages, 'release'), ...removed]
   return {
     ...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
-    ...(settingsHistories && membersGetting(stages, 'unit').length === 0 && { settingsHistories }),
+    ...(settingsHistories &&
+      membersGetting(stages, 'unit').length === 0 && {
+        settingsHistories: settingsHistories.filter(({ member }) => !removed.includes(member)),
+      }),
   }
 }
 
