@@ -3301,15 +3301,15 @@ const plannedWork = (desired, observed, { member, host, parts, tools, renew, cor
 /* harmony export */   lX: function() { return /* binding */ refusalOfUnlimitedStep; },
 /* harmony export */   xU: function() { return /* binding */ limitRollout; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
 /* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80572);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(80572);
 /*
  * Staged rollouts. `stop-after` limits how many members have the requested version and settings. Hosts store
  * nothing about stages: each run counts the members that need no restart, so repeating a run changes nothing.
@@ -3347,10 +3347,15 @@ const limitRollout = (desired, observed, wanted, later) => {
 const namesOf = (changes) => changes.map(({ member }) => member.name);
 const isStopped = ({ host }) => host.service.activeState !== 'active';
 const needsChange = (change) => change.parts.has('release') || change.parts.has('unit') || (change.parts.size > 0 && !isStopped(change));
-const inRolloutOrder = ({ release }, pending) => {
+const inRolloutOrder = ({ release, etcd }, pending) => {
 	const distance = ({ version }) => version === release.version ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .minorOf */ .Hs)(release.version) ? 1 : 2;
+	const missingFlags = ({ host }) => {
+		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host) ?? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)?.known ?? [];
+		return etcd.args.filter(({ name, value }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(settings, name) !== value).length;
+	};
 	return pending.toSorted((a, b) => distance(a) - distance(b) ||
 		Number(a.parts.has('unit')) - Number(b.parts.has('unit')) ||
+		missingFlags(a) - missingFlags(b) ||
 		Number(b.down) - Number(a.down));
 };
 const heldBack = (change) => {
@@ -3368,7 +3373,7 @@ const heldBack = (change) => {
 		}),
 	};
 };
-const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
+const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(isStopped(change) && (change.version === '' || change.host.service.unit === undefined), {
 	kind: 'member-down',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(change.member.name),
 	problem: 'is stopped, and lacks the binary or the unit to start without the requested change',
@@ -3376,13 +3381,13 @@ const cannotStartFindings = (change) => (0,_findings_js__WEBPACK_IMPORTED_MODULE
 });
 const heldOnNewerVersionWarnings = ({ release }, held) => {
 	const newer = held.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .isDowngrade */ .qk)([version], release.version));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(newer.length > 0 && !release.kept, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(newer.length > 0 && !release.kept, `stop-after keeps ${namesOf(newer).join(', ')} on a newer version than ${release.version}: to return all members to ${release.version}, deploy without stop-after`);
 };
 const cannotPauseFindings = (desired, observed, wanted) => {
 	const differences = wanted
 		.filter(({ version }) => version !== '')
 		.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_4__/* .compareMinors */ .I2)(version, desired.release.version));
-	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_6__/* .isDowngradeEnabled */ .tc)(observed)
+	const isDowngrading = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_7__/* .isDowngradeEnabled */ .tc)(observed)
 		? differences.some((difference) => difference !== 0)
 		: differences.length > 0 && differences.every((difference) => difference > 0);
 	if (isDowngrading)
@@ -3390,19 +3395,19 @@ const cannotPauseFindings = (desired, observed, wanted) => {
 	if (desired.tlsStep !== undefined)
 		return [cannotPause('a migration to TLS')];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(wanted.some(({ parts }) => parts.has('ca')), 'a change of the CA certificates'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(wanted.some(({ parts }) => parts.has('address')), 'a change of addresses or ports'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ parts }) => parts.has('ca')), 'a change of the CA certificates'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some(({ parts }) => parts.has('address')), 'a change of addresses or ports'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(wanted.some((change) => changesAuthToken(desired, change)), "a change of --auth-token, during which members reject each other's tokens"),
 	].map(cannotPause);
 };
 const changesAuthToken = (desired, { member, host, parts, override }) => {
 	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .knownSettings */ .Xd)(host);
 	if (!parts.has('unit') || running === undefined)
 		return false;
-	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(running, 'auth-token');
+	const present = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(running, 'auth-token');
 	const requested = override
-		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
-		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
+		? ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)(desired.etcd.args, 'auth-token') ?? present)
+		: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_5__/* .desiredFor */ .ER)(desired, member), member), 'auth-token');
 	return (requested ?? 'simple') !== (present ?? 'simple');
 };
 const cannotPause = (change) => ({
@@ -3426,9 +3431,9 @@ const refusalOfUnlimitedStep = (asked, observed, { stages, changesCommonName }) 
 	// An interrupted move is finished whatever the inputs are.
 	const beginsMove = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'relocate').length > 0 && !observed.hosts.some(({ moving }) => moving);
 	return refusalOfPause([
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPause('a change of the layout')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(beginsMove, cannotPause('a move of the data')),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(changesCommonName, cannotPause("a change of the members' common name")),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersInNewLayout */ .XL)(stages).length > 0, cannotPause('a change of the layout')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(beginsMove, cannotPause('a move of the data')),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(changesCommonName, cannotPause("a change of the members' common name")),
 	]);
 };
 
@@ -13175,10 +13180,14 @@ const observedAfter = (observed, step) => {
 	};
 };
 const historiesAfter = ({ histories, settingsHistories }, { stages }) => {
-	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'release'), ...(0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove')];
+	const removed = (0,_stage_js__WEBPACK_IMPORTED_MODULE_18__/* .membersIn */ .Jp)(stages, 'remove');
+	const gone = [...(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'release'), ...removed];
 	return {
 		...(histories && { histories: histories.filter(({ member }) => !gone.includes(member)) }),
-		...(settingsHistories && (0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'unit').length === 0 && { settingsHistories }),
+		...(settingsHistories &&
+			(0,_release_staged_settings_js__WEBPACK_IMPORTED_MODULE_9__/* .membersGetting */ .kj)(stages, 'unit').length === 0 && {
+			settingsHistories: settingsHistories.filter(({ member }) => !removed.includes(member)),
+		}),
 	};
 };
 const snapshotsAfter = ({ found, ...listing }, { clusterId }, { stages, target }) => {
@@ -15269,4 +15278,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '90fcd4bc2b5446b63eb6d93f545f3a02592f5d67f2254469ae3a4f4f75aca5a3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5478d613964b116b25f013dd30bf80349d900ef4e87e32a33d4c06d1b990fca4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -716,11 +716,12 @@ const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withOb
 	const apply = newStepApplier();
 	for (let previous;;) {
 		const seen = await observeUntilSettled(observe);
-		const decision = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
+		const { observed, decision } = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
 			const proposal = await planStep(seen, previous);
-			return approveStep(seen, proposal, previous);
+			return { ...proposal, decision: await approveStep(seen, proposal, previous) };
 		});
-		const step = await apply(seen, decision, previous);
+		// The stages need the histories that only the planning has read.
+		const step = await apply({ ...seen, observed }, decision, previous);
 		if (step.wasCleanup)
 			continue;
 		if (decision.target.isFinal) {
@@ -803,4 +804,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '90fcd4bc2b5446b63eb6d93f545f3a02592f5d67f2254469ae3a4f4f75aca5a3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5478d613964b116b25f013dd30bf80349d900ef4e87e32a33d4c06d1b990fca4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1827,4 +1827,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '90fcd4bc2b5446b63eb6d93f545f3a02592f5d67f2254469ae3a4f4f75aca5a3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '5478d613964b116b25f013dd30bf80349d900ef4e87e32a33d4c06d1b990fca4') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -88,6 +88,7 @@ export const ROWS: readonly (readonly [paths: RegExp, shards: readonly Shard[]])
   // The slow tests share the fixtures of the unit tests, and repeat those of the scripts for hosts under bash.
   [/^__tests__\/(?!e2e\/|invariants\/).*\/.*(?<!\.test\.ts)$/, ['slow']],
   [/^__tests__\/host\//, ['slow']],
+  [/^__tests__\/plan\/rollouts\/.*(?<!\.test\.ts)$/, ['upgrade']],
   // What script/test checks by itself, or no test runs. The bundle and sh.json follow their sources.
   [/^__tests__\/((?!e2e\/).*\.test\.ts|e2e\/(smoke|kill-points)\/.*|seconds\.json)$/, []],
   [

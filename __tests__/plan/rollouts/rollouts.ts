@@ -1,0 +1,102 @@
+/** The paused rollouts that the search starts from. */
+import { documentUnit, unitText } from '../../e2e/support/document.js'
+import { blankHost, type Cluster, hasFlag, type Host, minorOf } from './cluster.js'
+import { addressOf, nameOf, type RunInputs } from './inputs.js'
+
+/** The change that is rolled out: from the release `old` to `new`, or else the flag `setting`. */
+export interface Change {
+  readonly old: string
+  readonly new: string
+  readonly setting?: string
+  /** The `etcd-args` that take `setting` back; absent if it is enough to leave that input out. */
+  readonly previous?: string
+}
+
+export const CHANGES: Readonly<Record<string, Change>> = {
+  '3.4 to 3.5': { old: '3.4.23', new: '3.5.33' },
+  '3.5 to 3.6': { old: '3.5.33', new: '3.6.15' },
+  '3.6 to 3.7': { old: '3.6.15', new: '3.7.1' },
+  patch: { old: '3.5.30', new: '3.5.33' },
+  setting: { old: '3.6.15', new: '3.6.15', setting: '--max-txn-ops=256' },
+}
+
+export interface Rollout {
+  readonly change: Change
+  readonly size: 3 | 5
+  readonly layout: 'own' | 'adopted'
+  readonly stopAfter: string
+}
+
+export const ROLLOUTS: readonly Rollout[] = Object.values(CHANGES).flatMap((change) =>
+  (['own', 'adopted'] as const).flatMap((layout) =>
+    ([3, 5] as const).flatMap((size) =>
+      [...(size === 3 ? ['1'] : ['1', '2', '3']), 'all-but-one'].map((stopAfter) => ({
+        // An adopted member keeps its flags while `etcd-args` is empty.
+        change:
+          change.setting && layout === 'adopted' ? { ...change, previous: '--max-txn-ops=128' } : change,
+        size,
+        layout,
+        stopAfter,
+      })),
+    ),
+  ),
+)
+
+export const describeRollout = ({ change, size, layout, stopAfter }: Rollout): string =>
+  `${change.setting ?? `${change.old} to ${change.new}`}, ${size} members, ${layout} layout, paused at ${stopAfter}`
+
+export const hasChange = (change: Change, host: Host): boolean =>
+  change.setting ? hasFlag(host, change.setting) : host.version === change.new
+
+/** A reinstalled host counts as what it was, until it has a member again. */
+export const hasOrHadChange = (change: Change, host: Host): boolean =>
+  hasChange(change, host.status === 'blank' ? (host.lost ?? host) : host)
+
+export const firstHosts = (size: number): readonly number[] =>
+  Array.from({ length: size }, (_, index) => index + 1)
+
+/** Each cluster has one blank host to grow into. */
+export const blankCluster = ({ size }: Rollout): Cluster => ({
+  hosts: firstHosts(size + 1).map(blankHost),
+  members: [],
+  minor: '',
+})
+
+/** The cluster that the lab's layout `kubeasz` sets up. */
+export const adoptedCluster = (rollout: Rollout): Cluster => {
+  const { old: version } = rollout.change
+  const members = firstHosts(rollout.size)
+  const peers = members.map((host) => `${nameOf(host)}=https://${addressOf(host)}:2380`).join(',')
+  const installed = (host: Host): Host => ({
+    ...host,
+    status: 'running',
+    version,
+    unit: unitText(documentUnit(addressOf(host.number), peers)),
+    adopted: { version, dropIn: '' },
+    journal: ['start'],
+  })
+  const hosts = blankCluster(rollout).hosts.map((host) =>
+    members.includes(host.number) ? installed(host) : host,
+  )
+  return { hosts, members, minor: minorOf(version) }
+}
+
+export const bootstrapInputs = ({ change, size }: Rollout): RunInputs => ({
+  operation: 'deploy',
+  hosts: firstHosts(size).join(),
+  version: change.old,
+})
+
+/** The inputs in the cluster file of a paused rollout, with which a nightly deploy runs. */
+export const nightlyInputs = (change: Change, members: readonly number[], stopAfter: string): RunInputs => ({
+  operation: 'deploy',
+  hosts: members.join(),
+  version: change.new,
+  'etcd-args': change.setting ?? '',
+  'stop-after': stopAfter,
+  'allow-even-members': 'true',
+})
+
+/** The inputs that return to the state before the change. */
+export const withoutChange = (change: Change, inputs: RunInputs): RunInputs =>
+  change.setting ? { ...inputs, 'etcd-args': change.previous ?? '' } : { ...inputs, version: change.old }

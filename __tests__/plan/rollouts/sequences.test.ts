@@ -1,0 +1,103 @@
+/** A sample of the search over paused rollouts. slow/paused-rollouts.test.ts runs the search itself. */
+import { describe, expect, it } from 'vitest'
+import type { EventName } from './cluster.js'
+import { drawSequence } from './draw.js'
+import type { RunInputs } from './inputs.js'
+import { type Move, OTHER_FLAG } from './moves.js'
+import { CHANGES, describeRollout, firstHosts, nightlyInputs, type Rollout, ROLLOUTS } from './rollouts.js'
+import { describeViolations } from './search.js'
+import { pausedState, tryMove, type Violation } from './sequence.js'
+
+it('violates no rule of paused rollouts in ten random sequences', { timeout: 300_000 }, async () => {
+  const violations: Violation[] = []
+  for (let number = 1; number <= 10; number++)
+    violations.push(...(await drawSequence(number)).outcomes.flatMap((outcome) => outcome.violations))
+  expect(describeViolations(violations)).toBe('')
+})
+
+const paused = (change: string, stopAfter: string, more: Partial<Rollout> = {}): Rollout => {
+  const { size = 3, layout = 'own' } = more
+  const wanted = describeRollout({ change: CHANGES[change]!, size, layout, stopAfter })
+  return ROLLOUTS.find((rollout) => describeRollout(rollout) === wanted)!
+}
+
+/** An event on a host, or the inputs in which a run differs from the nightly deploy. */
+type Step = readonly [EventName, number] | RunInputs
+
+const FINISH = { 'stop-after': '' }
+const BOTH_FLAGS = `${CHANGES['setting']!.setting},${OTHER_FLAG}`
+const RESTORE = { operation: 'restore', 'restore-from': 'latest', version: '', ...FINISH }
+
+const ROUTES: Readonly<Record<string, readonly [Rollout, ...Step[]]>> = {
+  'a deploy starts a crashed member': [paused('3.5 to 3.6', '1'), ['crash and stop', 1], {}, FINISH],
+  'a deploy gives a crashed member another flag': [
+    paused('3.5 to 3.6', '1'),
+    ['crash', 1],
+    { 'etcd-args': OTHER_FLAG },
+    FINISH,
+  ],
+  'a deploy replaces a crashed member': [paused('3.5 to 3.6', '1'), ['crash', 1], ['lose disk', 1], {}],
+  'a second cluster restarts after a crash and a reboot': [
+    paused('3.5 to 3.6', '1'),
+    ['crash', 1],
+    ['reboot', 1],
+    ['restart second cluster', 1],
+  ],
+  'a member crashes with a staged setting': [paused('setting', '1'), ['crash', 1], FINISH],
+  'a user rolls back after a crash': [paused('3.5 to 3.6', '1'), ['crash', 1], { 'stop-after': '2' }],
+  'the last 3.4 member loses its host': [paused('3.4 to 3.5', 'all-but-one'), ['lose host', 3], {}],
+  'a user goes back after the last old member is lost': [
+    paused('3.5 to 3.6', 'all-but-one'),
+    ['lose host', 3],
+    { version: '3.5.33', ...FINISH },
+  ],
+  'the old members leave': [paused('3.5 to 3.6', '3', { size: 5 }), { hosts: '1,2,3,4 leave,5 leave' }],
+  'a snapshot is restored without a version': [paused('3.5 to 3.6', '1'), RESTORE],
+  'a flag is added while a later host has the new patch': [
+    paused('patch', '1'),
+    { hosts: '3,2,1', 'etcd-args': OTHER_FLAG },
+  ],
+  'a flag is added while a later host has the staged flag': [
+    paused('setting', '1'),
+    { hosts: '3,2,1', 'etcd-args': BOTH_FLAGS },
+  ],
+  'the last old host is lost after a crash': [
+    paused('3.5 to 3.6', 'all-but-one'),
+    ['crash', 1],
+    ['lose host', 3],
+    FINISH,
+  ],
+  'a crashed member stays down': [paused('3.5 to 3.6', 'all-but-one'), ['crash and stop', 1], FINISH],
+  'a host is added after a crash': [paused('3.5 to 3.6', 'all-but-one'), ['crash', 1], { hosts: '1,2,3,4' }],
+  'the only member without staged settings leaves after a crash': [
+    paused('setting', '1', { layout: 'adopted' }),
+    { 'stop-after': '2' },
+    { hosts: '2,1,3', 'etcd-args': BOTH_FLAGS },
+    ['crash', 1],
+    { hosts: '1,2,3 leave', 'allow-downtime': 'true', ...FINISH },
+  ],
+  'an upgraded adopted member loses its disk': [
+    paused('3.5 to 3.6', '1', { layout: 'adopted' }),
+    ['lose disk', 1],
+    FINISH,
+  ],
+  'a snapshot is restored to adopted members': [paused('3.5 to 3.6', '1', { layout: 'adopted' }), RESTORE],
+}
+
+describe('a paused rollout violates no rule', () => {
+  it.each(Object.entries(ROUTES))('if %s', async (_, [rollout, ...steps]) => {
+    const nightly = nightlyInputs(rollout.change, firstHosts(rollout.size), rollout.stopAfter)
+    const asMove = (step: Step): Move =>
+      isEvent(step) ? { event: step[0], host: step[1] } : { run: { ...nightly, ...step } }
+    const violations: Violation[] = []
+    let state = await pausedState(rollout)
+    for (const step of steps) {
+      const outcome = await tryMove(state, asMove(step))
+      violations.push(...outcome.violations)
+      state = outcome.state
+    }
+    expect(describeViolations(violations)).toBe('')
+  })
+})
+
+const isEvent = (step: Step): step is readonly [EventName, number] => Array.isArray(step)
