@@ -171,6 +171,12 @@ describe('the cluster health check between restarts', () => {
       judgeCluster(viewOf([memberOf('b', { ...DOWN, armed: true })]), { ...WANT, except: ['b'] }),
     ).toEqual({ ok: true }))
 
+  it("rejects another member's rollback timer while a member is being changed", () =>
+    expect(judgeCluster(viewOf([memberOf('c', { armed: true })]), { ...WANT, except: ['b'] })).toMatchObject({
+      member: 'c',
+      condition: 'no timer armed',
+    }))
+
   it('ignores a member that has not joined yet or has been removed, whether or not it is listed', () => {
     const [a, b, c] = taskOf('3.5.30').members
     const learner = { ...rowC!, name: '', isLearner: true, clientUrls: [] }

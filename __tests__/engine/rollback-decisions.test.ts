@@ -83,3 +83,11 @@ it("a run stops if a host has rolled back an earlier run's change since the plan
   const failure = await failureOf(rollEngine({ ...task, members }, POLICY, run.world, run.signal))
   expect(failure.message).toContain('its host has rolled it back since')
 })
+
+it('a run restarts no other member if a confirmation may not have arrived', async () => {
+  const { go, calls } = setUp(['good', 'good', 'good'])
+  const failure = await failureOf(go({ disarm: () => Promise.reject(new Error('the connection is lost')) }))
+  expect(failure.message).toContain('became healthy but could not be confirmed')
+  expect(failure.result.rolled).toEqual([])
+  expect(calls().filter((call) => call.startsWith('restart'))).toHaveLength(1)
+})

@@ -149,6 +149,13 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       expect(host.world()).toEqual(before)
     })
 
+    test('is reported as not rolled back if the rollback script fails', async () => {
+      await host.change()
+      writeFileSync(join(host.roots.unitDir, 'etcd-deploy-revert-etcd.service'), '')
+      writeFileSync(join(host.state, 'previous/revert'), 'exit 1\n')
+      await expect(host.revert()).rejects.toThrow(/the host keeps retrying/)
+    })
+
     test('deletes newly created files on rollback', async () => {
       for (const path of host.places) rmSync(path)
       const before = host.world()
@@ -185,6 +192,7 @@ describe.skipIf(process.getuid?.() !== 0).each(SHELLS)(
       expect(readlinkSync(join(host.systemd.units, 'multi-user.target.wants', name))).toBe(
         join(host.systemd.units, name),
       )
+      expect(readFileSync(join(host.systemd.units, name), 'utf8')).toContain('\nBefore=etcd.service\n')
       process.kill(
         Number(readFileSync(join(host.systemd.units, 'etcd-deploy-revert-etcd.timer.pid'), 'utf8')),
       )
