@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { type ClientHttp2Session, connect } from 'node:http2'
 import { connect as connectTcp } from 'node:net'
-import { Duplex, PassThrough } from 'node:stream'
+import { Duplex } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
@@ -41,9 +41,11 @@ const watchOn = async (session: ClientHttp2Session): Promise<void> => {
 
 /** Opens a session whose TCP connection the test can stop reading, like a link that is too slow. */
 const openSession = async ({ client }: AtWork, host: string, window: number) => {
-  const tcp = connectTcp(2379, host).on('error', () => link.destroy())
-  const readable = tcp.pipe(new PassThrough())
-  const link = Duplex.from({ readable, writable: tcp })
+  const tcp = connectTcp(2379, host).on('error', () => {})
+  onTestFinished(() => void tcp.destroy())
+  // After a reset, the session still gets the data that had arrived.
+  const link = new Duplex({ read: () => {}, write: (data, _, done) => tcp.write(data, () => done()) })
+  tcp.on('data', (data) => link.push(data)).on('close', () => link.push(null))
   const createConnection = () => connectTls({ ...client, host, socket: link, ALPNProtocols: ['h2'] })
   const session = connect(`https://${host}:2379`, {
     createConnection,
@@ -55,7 +57,7 @@ const openSession = async ({ client }: AtWork, host: string, window: number) => 
     'connect',
   )
   session.setLocalWindowSize(window)
-  return { session, stall: () => tcp.unpipe(readable), resume: () => tcp.pipe(readable) }
+  return { session, stall: () => tcp.pause(), resume: () => tcp.resume() }
 }
 
 /** Restarts a member as a run does. Returns a second after etcd has begun to stop; `done` follows its start. */
@@ -157,11 +159,8 @@ for (const version of RELEASES.filter((one) => !missing.includes(one)))
       )
       await (slow === 'link' ? watchOn(session) : openWatch(cluster, address))
       const answer = call(session, '/etcdserverpb.KV/Range').end(READ_LARGE_KEYS)
-      const status = new Promise((resolve) => {
-        answer
-          .on('trailers', (trailers) => resolve(trailers['grpc-status']))
-          .on('close', () => resolve('cut off'))
-      })
+      let status: unknown = 'incomplete'
+      answer.on('trailers', (trailers) => (status = trailers['grpc-status']))
       await once(answer, 'readable')
       if (slow === 'link') stall()
 
@@ -169,7 +168,7 @@ for (const version of RELEASES.filter((one) => !missing.includes(one)))
       let received = 0
       answer.on('data', (piece: Buffer) => (received += piece.length)).resume()
       if (slow === 'link') resume()
-      expect(await status).toBe('0')
+      await expect.poll(() => status, PATIENTLY).toBe('0')
       await expect.poll(() => received, PATIENTLY).toBeGreaterThan(LARGE.keys * LARGE.bytes)
       await restart.done
     })
