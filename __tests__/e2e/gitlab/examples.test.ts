@@ -98,8 +98,8 @@ test('the GitLab fleet example deploys its plans in waves, but only on the defau
 
   await project.commit('try-something')
   const onBranch = await project.run(variables, '--manual=approve')
-  // gitlab-ci-local ignores the rules of `workflow`, so it still plans here.
-  expect(onBranch.jobs, onBranch.log).toEqual({ ...PLANNED, overview: 'PASS' })
+  // gitlab-ci-local ignores the rules of `workflow`, so it still plans here. The overview finds no clusters.
+  expect(onBranch.jobs, onBranch.log).toEqual({ ...PLANNED, overview: 'FAIL' })
   expect(await Promise.all(NAMES.map(etcdOf))).toEqual(['', '', ''])
 
   await project.commit('main')
