@@ -10,7 +10,16 @@ import {
   hasReached,
   type Rule,
 } from './checker.js'
-import { type Cluster, EVENTS, hasQuorum, hostAt, withClusterVersionUpdated, withHost } from './cluster.js'
+import {
+  type Cluster,
+  EVENTS,
+  hasFlag,
+  hasQuorum,
+  hostAt,
+  memberHosts,
+  withClusterVersionUpdated,
+  withHost,
+} from './cluster.js'
 import { describeInputs, nameOf, type RunInputs } from './inputs.js'
 import { eventsIn, type Move, runsIn } from './moves.js'
 import type { RunRecord } from './record.js'
@@ -60,8 +69,11 @@ export const pausedState = async (rollout: Rollout): Promise<State> => {
   return { rollout, moves: [], cluster: after, crashes: {} }
 }
 
+/** A stage with the previous value of a setting begins another rollout, in the opposite direction. */
 const hasEnded = ({ rollout: { change }, cluster }: State): boolean =>
-  hasReached(change, 'forward', cluster) || hasReached(change, 'back', cluster)
+  hasReached(change, 'forward', cluster) ||
+  hasReached(change, 'back', cluster) ||
+  memberHosts(cluster).some((host) => change.previous !== undefined && hasFlag(host, change.previous))
 
 export const movesIn = (state: State): readonly Move[] => {
   const { change, stopAfter } = state.rollout
