@@ -27429,8 +27429,9 @@ const oldLogPrecaution = (desired, observed, upgrade) => {
 	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__/* .oldLogObstacle */ .dU)(hop, upgrade.to)?.warning;
 	if (!note || observed.hosts.every(runsWithTemporaryFlag))
 		return undefined;
-	// Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots.
-	const hasTools = observed.hosts.every(({ binaries }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .compareMinors */ .I2)(binaries.etcdctl?.version ?? '', '3.6.0') >= 0);
+	// Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
+	// tool's etcdctl is unknown, and is taken to match its etcd.
+	const hasTools = !observed.hosts.some(({ binaries }) => ['3.4', '3.5'].includes((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(binaries.etcdctl?.version ?? '')));
 	return hasTools && snapshotObstacle(desired, observed) === undefined ? 'save' : { note };
 };
 const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
@@ -42181,4 +42182,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '5478d613964b116b25f013dd30bf80349d900ef4e87e32a33d4c06d1b990fca4') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e1f817a47c3fc8e814f762306b6392bfa1e3a67539809e591765e94bd73375a3') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -11,6 +11,7 @@ import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { snapshotObstacle, limitChangesUntilRaftSnapshots } from '../../../src/plan/release/raft-snapshots.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { findingsOf, readyOf } from '../acts.js'
+import { planOf as planForPlainCluster } from '../adopted/plain-world.js'
 import { running } from '../change/worlds.js'
 import { expectWording } from '../findings.js'
 import { planOf, rows, stopped, toldBy, worldOf } from '../members/worlds.js'
@@ -121,6 +122,11 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
   it('not before 3.7 if the same run has lowered snapshot-count, and asks for no check either', () => {
     const plan = planOf(running('3.5.33', '3.5.33', '3.5.33'), to37('3.7.1'))
     expect([membersIn(allStages(readyOf(plan)), 'save-snapshots'), oldLogNotes(plan)]).toEqual([[], []])
+  })
+
+  it('before 3.7 in an adopted cluster too', () => {
+    const plan = planForPlainCluster(to37('3.7.1'), { runs: '3.6.14' })
+    expect([membersIn(readyOf(plan).stages, 'save-snapshots'), oldLogNotes(plan)]).toEqual([w.names, []])
   })
 
   it('or mentions the log of 3.5 if an old etcdctl cannot', () => {

@@ -8,7 +8,7 @@ import {
   raftMembersOf,
   judgeRaftAgreement,
 } from '../../cluster/status/raft-members.js'
-import { compareMinors, minorOf } from '../../cluster/version.js'
+import { minorOf } from '../../cluster/version.js'
 import { SNAPSHOT_COUNT } from '../../etcd/releases/upgrade-flags.js'
 import { HOPS, oldLogObstacle } from '../../etcd/releases/upgrade-rules.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
@@ -136,9 +136,10 @@ export const oldLogPrecaution = (
   const hop = HOPS.find(({ from }) => upgrade?.from.every(({ version }) => minorOf(version) === from))
   const note = hop && upgrade?.minor && oldLogObstacle(hop, upgrade.to)?.warning
   if (!note || observed.hosts.every(runsWithTemporaryFlag)) return undefined
-  // Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots.
-  const hasTools = observed.hosts.every(
-    ({ binaries }) => compareMinors(binaries.etcdctl?.version ?? '', '3.6.0') >= 0,
+  // Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
+  // tool's etcdctl is unknown, and is taken to match its etcd.
+  const hasTools = !observed.hosts.some(({ binaries }) =>
+    ['3.4', '3.5'].includes(minorOf(binaries.etcdctl?.version ?? '')),
   )
   return hasTools && snapshotObstacle(desired, observed) === undefined ? 'save' : { note }
 }
