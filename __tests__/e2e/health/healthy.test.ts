@@ -33,7 +33,7 @@ onEachRelease((test) => {
     for (const { result } of await Promise.all(HEALTH_MODES.map((mode) => check(mode, STRICT)))) {
       passed(result)
       expect(result.warnings).toEqual([])
-      expect(result.log.includes(`note: etcd ${version} lacks fixes`)).toBe(version === VERSION)
+      expect(result.log.includes(`etcd ${version} lacks fixes`)).toBe(version === VERSION)
     }
   })
 
