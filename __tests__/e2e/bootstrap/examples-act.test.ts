@@ -86,6 +86,8 @@ describeOnAct('the examples on nektos/act', () => {
   /** Pushes to the pull request, and returns its head commit. */
   const push = async (plan: string, count: string, write: string): Promise<string> => {
     const head = await commit('topic', older, { 'etcd-args': `--snapshot-count=${count}` })
+    repository.github.pulls = [{ number: 5, author: 'ada', head, commit: head }]
+    repository.github.pushes.push({ after: head, by: 'ada' })
     await run(plan, 'pull_request_target', { payload: pullRequestEvent(head), writes: [write] })
     const bodies = repository.github.comments.map(({ body }) => body)
     expect(bodies).toEqual([expect.stringContaining(`--snapshot-count=${count}`)])
@@ -96,8 +98,7 @@ describeOnAct('the examples on nektos/act', () => {
   const merge = async (head: string): Promise<void> => {
     const { git, github } = repository
     git('merge', '--no-edit', 'topic')
-    github.pulls.push({ number: 5, author: 'ada', head, commit: git('rev-parse', 'HEAD') })
-    github.pushes.push({ after: head, by: 'ada' })
+    github.pulls = [{ number: 5, author: 'ada', head, commit: git('rev-parse', 'HEAD') }]
     github.permissions = { bob: 'write' }
     await run('deploy-reviewed', 'push', { passed: false, writes: ['POST issues'] })
     expect(github.issues[0]?.body).toContain('pull request #5')

@@ -129,13 +129,14 @@ describe('the example workflows, run with their own inputs', () => {
     const { github, env } = await startJob()
     const use = { version: OLDER, env: { ...env, GITHUB_EVENT_NAME: 'push' } }
     await lab.on(2, 'systemctl disable etcd')
-    await runJob(jobOf('plan-reviewed', 'plan'), {
+    github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
+    github.pushes.push({ after: HEAD, by: 'ada' })
+    const proposed = await runJob(jobOf('plan-reviewed', 'plan'), {
       ...use,
       env: { ...env, GITHUB_EVENT_NAME: 'pull_request_target' },
     })
+    expect(proposed.exitCode, shownLog(proposed)).toBe(0)
     expect(github.comments).toHaveLength(1)
-    github.pulls.push({ number: PULL, author: 'ada', head: HEAD, commit: MERGE })
-    github.pushes.push({ after: HEAD, by: 'ada' })
     github.permissions = { bob: 'write' }
     const planned = await runJob(jobOf('deploy-reviewed', 'plan'), use)
     expect(planned.outputs).toMatchObject({ failure: '', 'plan-kind': 'change' })
