@@ -24,7 +24,9 @@ for (const form of FORM_NAMES) {
       const { inputs } = await adopt(lab, form)
       const result = await run({ ...inputs, 'archive-sha256': '', operation: 'health', 'fail-on': 'warning' })
       const { findings = [] } = reportOf(result).verdict!
-      expect(findings.filter(({ kind }) => !OF_BUSY_MACHINE.includes(kind))).toEqual([])
+      // To simulate etcdadm's joins, the lab stops all members, which is a real outage.
+      const real = form === 'etcdadm' ? [...OF_BUSY_MACHINE, 'recent-outage'] : OF_BUSY_MACHINE
+      expect(findings.filter(({ kind }) => !real.includes(kind))).toEqual([])
       expect(result.warnings).toHaveLength(findings.length)
       expect(result.exitCode).toBe(findings.length === 0 ? 0 : 1)
     },
