@@ -12943,7 +12943,7 @@ var plan_plan = __webpack_require__(48720);
  * is present only if the plan writes such contents, so that an unused input cannot void an approval.
  *
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
- * docs/plan-digest.md lists the inputs that are excluded on purpose.
+ * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
  */
 
 
@@ -15278,4 +15278,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e1f817a47c3fc8e814f762306b6392bfa1e3a67539809e591765e94bd73375a3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '09988f83278bb8e0924be9a2db2886e45ec24412a1c09e82722810fe4ddb737c') throw new Error('etcd-deploy was updated during this run; run it again');

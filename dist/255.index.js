@@ -13175,4 +13175,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e1f817a47c3fc8e814f762306b6392bfa1e3a67539809e591765e94bd73375a3') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '09988f83278bb8e0924be9a2db2886e45ec24412a1c09e82722810fe4ddb737c') throw new Error('etcd-deploy was updated during this run; run it again');

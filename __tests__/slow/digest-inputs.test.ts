@@ -23,7 +23,7 @@ import * as restore from '../plan/restore/fixtures.js'
 import { writesOfRun } from '../plan/steps/writes.js'
 import * as w from '../plan/world.js'
 
-const page = readFileSync(new URL('../../docs/plan-digest.md', import.meta.url), 'utf8')
+const page = readFileSync(new URL('../../docs/develop/digest-inputs.md', import.meta.url), 'utf8')
 const EXCLUDED = [...page.matchAll(/^\| (`[^|]+)\|/gm)].flatMap(([, cell]) => cell!.match(/[\w-]+/g)!)
 
 const CAS = [w.testCa, w.otherCa, makeCa({ key: 'P-256', subject: '/CN=third' })]
@@ -206,7 +206,7 @@ const checkInput = (input: InputName, scenario: string, others: Texts = {}): boo
 
 const COVERED = Object.keys(VALUES) as InputName[]
 
-it('the plan digest covers every input, except those listed in docs/plan-digest.md', () =>
+it('the plan digest covers every input, except those listed in docs/develop/digest-inputs.md', () =>
   expect([...COVERED, ...TESTED_ELSEWHERE, ...EXCLUDED].sort()).toEqual(INPUT_NAMES.toSorted()))
 
 it.each(COVERED)('the plan digest changes if the input %s changes what a run writes', (input) =>

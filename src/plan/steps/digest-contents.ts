@@ -3,7 +3,7 @@
  * is present only if the plan writes such contents, so that an unused input cannot void an approval.
  *
  * Certificate and snapshot fields are excluded by name, so a new one is covered by default.
- * docs/plan-digest.md lists the inputs that are excluded on purpose.
+ * docs/develop/digest-inputs.md lists the inputs that are excluded on purpose.
  */
 import { type Desired, type DesiredRelease, isGiven, KEPT_INPUTS } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'

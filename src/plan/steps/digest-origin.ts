@@ -19,7 +19,7 @@ export const digestOrigin = (given: Desired, release: string): DigestOrigin => (
 
 const hostLine = ({ name, address, peer, listen }: Member): object => ({ name, address, peer, listen })
 
-/** Selects the inputs that can change a plan. docs/plan-digest.md lists those that cannot. */
+/** Selects the inputs that can change a plan. docs/develop/digest-inputs.md lists the others. */
 const otherInputs = (given: Desired): object => {
   const { release, etcd, certificates, snapshot, restore } = given
   return {
