@@ -38,7 +38,11 @@ export class Stage {
     this.release()
     const [cluster, stopAfter] = [this.#cluster, this.#stopAfter]
     if (stopAfter === undefined) return
-    const desired = { release: { version: this.#scenario.to }, stopAfter } as TargetState
+    const desired = {
+      release: { version: this.#scenario.to },
+      etcd: { args: [] as readonly unknown[] },
+      stopAfter,
+    } as TargetState
     const changes = cluster.hosts.map((host) => changeOf(cluster, host))
     const { rollout } = limitRollout(desired, { hosts: [], links: [], cluster: undefined }, changes, [])
     for (const host of cluster.hosts.filter(({ name }) => rollout?.remaining.includes(name))) {
