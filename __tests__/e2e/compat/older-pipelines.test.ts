@@ -156,6 +156,11 @@ for (const { revision, system } of CASES) {
         expect.soft(now.outputs['plan-digest'] ?? '').toMatch(workOf(then) ? /^[0-9a-f]{64}$/ : /^$/)
         if (['bootstrap', 'plan'].includes(job)) await expectReplayable(JSON.stringify(then.report))
         const fields = new Set([...fieldsIn(now.report), ...fieldsIn(published('Report', TIMING_DEPENDENT))])
+        // Up to 1.2.0, a healthy check warned of a newer etcd release. That is a note, so the list is empty.
+        if (job === 'healthy') {
+          expect.soft(now.report).toHaveProperty('warnings', [])
+          fields.add('.warnings[]')
+        }
         const lost = fieldsIn(then.report).filter((field) => !fields.has(field))
         expect.soft(lost, `report of ${job}`).toEqual([])
       }
