@@ -146,5 +146,6 @@ export const POINTS = {
   'move on record': withThird(rows[2], stopped(undefined, { unconfirmed: true, moving: true })),
   'one moved': worldOf(rows, moved),
   'one moved, one disk lost': worldOf(rows, moved, stopped()),
-  'one moved, one reinstalled': worldOf(rows, moved, w.bareHost),
+  // Only the cluster version shows that the lost member was not the last on an older minor version.
+  'one moved, one reinstalled': { ...worldOf(rows, moved, w.bareHost), clusterVersion: '3.6.0' },
 } as const
