@@ -112,11 +112,12 @@ beforeAll(async () => {
   await blankHosts(lab)
   const day = { lab, hosts: HOSTS, from: RECOMMENDED, to: NEWER, home }
   place = moveIn(day)
-  installStubs()
   const [init = '', create = ''] = blocksOf('README.md', 'sh').filter((text) =>
     text.startsWith('etcd-deploy '),
   )
   await typeInTerminal(place, `${init} >~/steps`, initAnswers(day))
+  // The stub for ssh knows the hosts' keys, so init would not have asked to confirm them.
+  installStubs()
   await paste(create)
   const [, saved = ''] = /^ {2}~\/(.+\.txt)$/m.exec(readFileSync(join(home, 'steps'), 'utf8')) ?? []
   const steps = readFileSync(join(home, saved), 'utf8')
