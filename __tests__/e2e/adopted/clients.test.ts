@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { parse } from 'yaml'
+import { parse, stringify } from 'yaml'
 import type { Lab } from '../../../lab/lab.js'
 import { readPage } from '../../docs/markdown.js'
 import { textOf } from '../../docs/pages.js'
@@ -45,7 +45,11 @@ const filledPage = (folder: string) => {
     )
   const [settings = '', restart = ''] = blocksBelow('Patroni\n', patroni)
   return {
-    inputsOf: (step: number) => parse(blocksBelow(`${step}. `)[0]!, { schema: 'failsafe' }) as Texts,
+    inputsOf: (step: number): Texts => {
+      const { users, ...others } = parse(blocksBelow(`${step}. `)[0]!, { schema: 'failsafe' }) as Texts
+      // The page has users as a mapping for the cluster file, and a step needs them as text.
+      return { ...others, ...(users && { users: stringify(users) }) }
+    },
     etcd3: (parse(settings) as { etcd3: object }).etcd3,
     restart,
     exports: blocksBelow('etcdctl', app)[0]!,

@@ -3,7 +3,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { parse } from 'yaml'
+import { parse, stringify } from 'yaml'
 import { openGates } from '../../../lab/gate.js'
 import type { Lab } from '../../../lab/lab.js'
 import { run, type RunResult } from '../../../lab/runner.js'
@@ -242,9 +242,9 @@ describe('a new cluster gets the users of docs/authentication.md in its first ru
   const bootstrap = async (version: string): Promise<void> => {
     await resetHosts(lab, [1])
     const [example] = readPage(textOf('docs/authentication.md')).blocks
-    const { users, authentication } = parse(example!.text) as { users: string; authentication: boolean }
+    const { users, authentication } = parse(example!.text) as { users: object; authentication: boolean }
     const wish = {
-      users,
+      users: stringify(users),
       authentication: String(authentication),
       'user-passwords': `patroni=${newPassword()}`,
     }
