@@ -3627,7 +3627,7 @@ var environment = __webpack_require__(42204);
 var settings_environment = __webpack_require__(53903);
 ;// CONCATENATED MODULE: ./src/plan/checks/needs.ts
 /*
- * What a host must offer, and for which work. sh/facts/offers.sh reads it with the other facts, and
+ * What a host must offer, and for which work. sh/facts/prerequisites.sh reads it with the other facts, and
  * docs/hosts.md states it. A host is asked only for what the planned work needs, so an old one keeps the
  * cluster that it has.
  */
@@ -3997,7 +3997,7 @@ const privatePathsCheck = {
 	name: 'only root can write to parent directories',
 	stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
 	find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
-		// Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
+		// Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
 		const leavesData = (0,places/* hasForeignDirectories */.Kw)(desired.layout);
 		const relevant = exposed
 			.filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
@@ -15278,4 +15278,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '09988f83278bb8e0924be9a2db2886e45ec24412a1c09e82722810fe4ddb737c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0dcba3d4764fc5a934004758188f40ce045a18020c1f8c938d6320d00f529023') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4826,7 +4826,7 @@ const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOT
 const rateSandbox = async (site) => {
 	const command = {
 		label: `rate the sandbox of ${site.layout.serviceName}`,
-		script: scripts.sh.exposure,
+		script: scripts.sh['sandbox-rating'],
 		args: [site.layout.serviceName],
 		timeoutMs: 15_000,
 	};
@@ -5864,7 +5864,7 @@ const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
 	const { layout } = site;
 	const state = (0,roll/* rollStateDir */.OL)(layout, roots);
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-		...stateFolderCommand('set the rollback timer', scripts.sh['arm-revert'], [
+		...stateFolderCommand('set the rollback timer', scripts.sh['start-rollback-timer'], [
 			state,
 			layout.serviceName,
 			(0,roll/* revertUnit */.vr)(layout.serviceName),
@@ -5872,7 +5872,7 @@ const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
 			layout.binDir,
 			cluster_places/* STORE */.er,
 			roots.unitDir,
-			scripts.sh.revert,
+			scripts.sh.rollback,
 			...(0,roll/* rolledFiles */.Wl)(layout, roots).flatMap(({ name, path }) => [name, path]),
 		]),
 		state: 'the member was not touched',
@@ -5887,7 +5887,7 @@ const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
 const disarmRevert = async (site, line = '', roots = roll/* ROOTS */.GH, turn) => {
 	const args = [...revertArguments(site.layout, roots), line, turn ? (0,turn_marker/* turnMarkerText */.PI)(turn) : ''];
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-		...stateFolderCommand('confirm the change', scripts.sh.disarm, args),
+		...stateFolderCommand('confirm the change', scripts.sh['confirm-change'], args),
 		failures: {
 			...(0,roll/* lockFailures */.x2)((0,roll/* rollStateDir */.OL)(site.layout, roots)),
 			21: {
@@ -5903,7 +5903,7 @@ const revertNow = async (site, roots = roll/* ROOTS */.GH) => {
 	const state = (0,roll/* rollStateDir */.OL)(layout, roots);
 	const args = [...revertArguments(layout, roots), layout.serviceName];
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
-		...stateFolderCommand('roll back the change', scripts.sh['revert-now'], args),
+		...stateFolderCommand('roll back the change', scripts.sh['roll-back-now'], args),
 		timeoutMs: 180_000,
 		state: `the previous files are kept in ${state}/previous`,
 		failures: ({ stderr }) => ({
@@ -6791,7 +6791,7 @@ const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
 	const state = (0,roll/* rollStateDir */.OL)(layout, roots);
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
 		label: 'finish or roll back the move of the data',
-		script: scripts.sh['revert-now'],
+		script: scripts.sh['roll-back-now'],
 		args: [state, (0,roll/* revertUnit */.vr)(layout.serviceName), roots.unitDir, layout.serviceName],
 		timeoutMs: 2 * timeForMove(limits),
 		failures: {
@@ -7041,7 +7041,7 @@ const FLEETING = [
 const readBootFacts = async (site, operation, paths) => {
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
 		label: `read what a ${operation} needs`,
-		script: scripts.sh['boot-facts'],
+		script: scripts.sh['restart-facts'],
 		args: [
 			...bootArguments(site, operation),
 			site.root ?? '',
@@ -7086,7 +7086,7 @@ const readBootFacts = async (site, operation, paths) => {
 const openTurn = async (site, operation) => {
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
 		label: `record the ${operation}`,
-		script: scripts.sh['open-turn'],
+		script: scripts.sh['begin-restart'],
 		args: bootArguments(site, operation),
 		timeoutMs: 30_000,
 	});
@@ -7114,7 +7114,7 @@ const readBootState = async (site) => {
 const closeTurn = async (site, operation, timeoutMs) => {
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
 		label: `record the end of the ${operation}`,
-		script: scripts.sh['close-turn'],
+		script: scripts.sh['finish-restart'],
 		args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
 		timeoutMs: timeoutMs + 60_000,
 	});
@@ -7123,7 +7123,7 @@ const closeTurn = async (site, operation, timeoutMs) => {
 const forgetTurn = async (site, operation) => {
 	await (0,refusal/* runScript */.j3)(site, {
 		label: `delete the marker file of the ${operation}`,
-		script: scripts.sh['forget-turn'],
+		script: scripts.sh['remove-restart-progress'],
 		args: bootArguments(site, operation),
 		timeoutMs: 30_000,
 	});
@@ -13175,4 +13175,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '09988f83278bb8e0924be9a2db2886e45ec24412a1c09e82722810fe4ddb737c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0dcba3d4764fc5a934004758188f40ce045a18020c1f8c938d6320d00f529023') throw new Error('etcd-deploy was updated during this run; run it again');

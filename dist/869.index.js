@@ -105,7 +105,7 @@ const countLastingSources = async (session, port) => {
 const askWithoutTls = async (session, sockets) => {
 	const { stdout } = await session.run({
 		label: 'ask without TLS',
-		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['plain-answers'],
+		script: _scripts_js__WEBPACK_IMPORTED_MODULE_3__.sh['probe-plain-http'],
 		args: sockets.flatMap(({ address, port }) => [address, String(port)]),
 		timeoutMs: 10_000 + 5000 * sockets.length,
 	});
@@ -1232,4 +1232,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '09988f83278bb8e0924be9a2db2886e45ec24412a1c09e82722810fe4ddb737c') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '0dcba3d4764fc5a934004758188f40ce045a18020c1f8c938d6320d00f529023') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -4,7 +4,7 @@ import { rollStateDir, ROOTS } from '../../src/host/roll.js'
 import type { HostSession } from '../../src/ssh/port.js'
 
 const SCRIPT = shellScript(`state=$1
-. lib/roll.sh
+. lib/member-change.sh
 if unconfirmed && [ "$(outcome)" != reverting ]; then echo unconfirmed; else outcome; fi
 `)
 

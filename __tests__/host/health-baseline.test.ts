@@ -51,6 +51,15 @@ it('removing or replacing a member deletes the health baseline marker file, even
 
 it('a restore deletes the health baseline marker file', async () => {
   writeFileSync(`${root}/etcd/restore`, '')
-  await runInRoot(sh['restore-open'], [`${root}/etcd`, 'etcd', USER, `${root}/data`, '', '{}', 'disable', ''])
+  await runInRoot(sh['restore-activate'], [
+    `${root}/etcd`,
+    'etcd',
+    USER,
+    `${root}/data`,
+    '',
+    '{}',
+    'disable',
+    '',
+  ])
   expect(existsSync(marker)).toBe(false)
 })

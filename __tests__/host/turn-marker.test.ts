@@ -107,7 +107,7 @@ it.each([
   [
     'a restore',
     () => [
-      sh['restore-open'],
+      sh['restore-activate'],
       '/var/lib/etcd-deploy/etcd',
       'etcd',
       USER,

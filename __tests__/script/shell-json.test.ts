@@ -27,9 +27,9 @@ describe('the bundled host scripts in src/host/sh.json', () => {
 
   it('identify etcd-deploy in the header of each script that stays on a host', () => {
     const titled = Object.keys(scripts).filter((name) => scripts[name]?.includes('\n# '))
-    expect(titled).toEqual(['revert', 'switch-timer'])
-    expect(sh['switch-timer']).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy /)
-    expect(sh.revert).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy [^]*?\n(?!#)set -u\n/)
+    expect(titled).toEqual(['auth-timer', 'rollback'])
+    expect(sh['auth-timer']).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy /)
+    expect(sh.rollback).toMatch(/^#!\/bin\/sh\n# Left by etcd-deploy [^]*?\n(?!#)set -u\n/)
   })
 })
 

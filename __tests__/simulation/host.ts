@@ -131,7 +131,7 @@ export const createHost = (
   stalledUntil: 0,
 })
 
-/** Models the effect of revert.sh on the files and the timer, even if nothing was swapped yet. */
+/** Models the effect of rollback.sh on the files and the timer, even if nothing was swapped yet. */
 export const restoreFiles = (host: Host): void => {
   if (host.timerAt === undefined) return
   host.files = host.kept ?? host.files
@@ -141,7 +141,7 @@ export const restoreFiles = (host: Host): void => {
   host.putBack = true
 }
 
-/** revert.sh restarts any process except the one from before the change, whether or not that one serves. */
+/** rollback.sh restarts any process except the one from before the change, whether or not that one serves. */
 export const restartsOnRevert = ({ kept, process, notedPid }: Host): boolean =>
   kept !== undefined && process?.pid !== notedPid
 

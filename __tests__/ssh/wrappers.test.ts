@@ -123,8 +123,8 @@ describe('the command transcript', () => {
   })
 
   it.each([
-    ['pages of the WAL and the database', sh.remains],
-    ['rows of the database', sh['member-rows']],
+    ['pages of the WAL and the database', sh['data-excerpts']],
+    ['rows of the database', sh['member-list-pages']],
     ['a raft snapshot, which has the keys of the v2 API', sh['raft-snapshot']],
     ['the journal', sh['service-journal']],
     ['the output of a script that is not known to be safe', 'cat "$1"'],

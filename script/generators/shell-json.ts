@@ -17,7 +17,7 @@ export const scriptPaths = (): readonly string[] => shellFiles().filter((path) =
 
 export const partPaths = (): readonly string[] => shellFiles().filter(isPart)
 
-/** The text of a shell file, by its path in the folder of them all: "lib/roll.sh". */
+/** The text of a shell file, by its path in the folder of them all: "lib/member-change.sh". */
 export type ReadShell = (path: string) => string
 
 export const readShell: ReadShell = (path) => readFileSync(join(FOLDER, path), 'utf8')

@@ -35,7 +35,7 @@ export const askWithoutTls = async (
 ): Promise<readonly PlainAnswer[]> => {
   const { stdout } = await session.run({
     label: 'ask without TLS',
-    script: sh['plain-answers'],
+    script: sh['probe-plain-http'],
     args: sockets.flatMap(({ address, port }) => [address, String(port)]),
     timeoutMs: 10_000 + 5000 * sockets.length,
   })

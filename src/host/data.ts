@@ -114,7 +114,7 @@ export interface DataExcerpts {
 export const readMemberRows = async (site: Site, ...how: readonly 'quick'[]): Promise<readonly string[]> => {
   const { stdout } = await runScript(site, {
     label: 'read the members in its database',
-    script: sh['member-rows'],
+    script: sh['member-list-pages'],
     args: [databasePath(site.layout), ...how],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,
@@ -131,7 +131,7 @@ export const databasePath = ({ dataDir }: Pick<Layout, 'dataDir'>): string => `$
 export const readDataExcerpts = async (site: Site): Promise<DataExcerpts> => {
   const { stdout } = await runScript(site, {
     label: 'read the log position of its member',
-    script: sh.remains,
+    script: sh['data-excerpts'],
     args: [logDirectory(site.layout), databasePath(site.layout)],
     timeoutMs: 120_000,
     mostBytes: 4 * 1024 * 1024,

@@ -39,7 +39,7 @@ export const etcdctlAtRest = (
   site: Site,
   database: string,
   { argv, timeoutMs }: TimedCommand,
-): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-at-rest'], argv, timeoutMs, [database])
+): Promise<CommandResult> => runWithTimeout(site, sh['etcdctl-offline'], argv, timeoutMs, [database])
 
 /** Runs `etcdctl snapshot save` for `path`, and syncs the partial file in small pieces while it grows. */
 export const saveSnapshotPaced = (
@@ -128,7 +128,7 @@ export const prefetchingEtcdctl = (site: Site, commands: readonly TimedCommand[]
   const runBatch = async (): Promise<CommandResult | undefined> => {
     const { stdout } = await site.run({
       label: 'run etcdctl',
-      script: sh['etcdctl-in-turn'],
+      script: sh['etcdctl-batch'],
       args: commands.flatMap((command) => batchArguments(site, [command], command !== first)),
       stdin: passwordLine(site),
       timeoutMs: commands.reduce((sum, { timeoutMs }) => sum + timeoutMs, GRACE_MS),
@@ -153,7 +153,7 @@ export interface TimedCommand {
   readonly timeoutMs: number
 }
 
-/** Encodes a batch of commands as arguments for sh/lib/ask-etcdctl.sh. */
+/** Encodes a batch of commands as arguments for sh/lib/etcdctl-batch.sh. */
 export const batchArguments = (
   site: Site,
   commands: readonly TimedCommand[],
@@ -164,7 +164,7 @@ export const batchArguments = (
     return [formatSeconds(timeoutMs), String(words.length), ...words]
   })
 
-/** Picks the rows that sh/lib/ask-etcdctl.sh printed out of a script's output. */
+/** Picks the rows that sh/lib/etcdctl-batch.sh printed out of a script's output. */
 export const batchRows = (stdout: string): readonly (readonly string[])[] =>
   stdout
     .split('\n')

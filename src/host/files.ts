@@ -83,7 +83,7 @@ export const correctKeyAndEnableService = async (site: Site): Promise<void> => {
   const { layout } = site
   await runScript(site, {
     label: 'correct modes, owners and the start at boot',
-    script: sh.correct,
+    script: sh['fix-key-and-enable'],
     args: [layout.serviceName, layout.serviceUser, tlsFilePaths(layout).serverKey],
     timeoutMs: 30_000,
   })

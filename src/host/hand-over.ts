@@ -1,5 +1,6 @@
 /**
- * Migrates a member to our unit during a restart, under the member's rollback timer (sh/lib/hand-over.sh).
+ * Migrates a member to our unit during a restart, under the member's rollback timer
+ * (sh/lib/unit-migration.sh).
  */
 import type { Layout } from '../cluster/desired.js'
 import { tlsFilePaths, unitPath } from '../cluster/places.js'
@@ -59,7 +60,7 @@ export const stageHandOver = async (
 export const rateSandbox = async (site: Site): Promise<string> => {
   const command = {
     label: `rate the sandbox of ${site.layout.serviceName}`,
-    script: sh.exposure,
+    script: sh['sandbox-rating'],
     args: [site.layout.serviceName],
     timeoutMs: 15_000,
   }

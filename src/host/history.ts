@@ -88,7 +88,7 @@ export const readOldRevisionSources = async (
   const label = 'read the revision of the old data'
   const { stdout } = await runScript(session, {
     label,
-    script: sh['past-revision'],
+    script: sh['last-revision'],
     args: [`${STATE_DIR}/${serviceName}`, dataDir, clusterId],
     timeoutMs: 60_000,
     mostBytes: 4 * 1024 * 1024,

@@ -9,7 +9,7 @@ import { sh } from './scripts.js'
 const HARMLESS: ReadonlySet<string> = new Set([
   sh['activate-release'],
   sh['check-snapshot'],
-  sh.correct,
+  sh['fix-key-and-enable'],
   sh.directories,
   // It asks etcd about members, health and alarms. Keys are read by other scripts.
   sh.etcdctl,
@@ -18,7 +18,7 @@ const HARMLESS: ReadonlySet<string> = new Set([
   sh['make-user'],
   sh['prepare-snapshot'],
   sh['prune-releases'],
-  sh.reach,
+  sh['try-connect'],
   sh['release-installed'],
   sh.routes,
   sh['service-state'],

@@ -75,7 +75,7 @@ export const settleMove = async (site: Site, limits: MoveLimits, roots = ROOTS):
   const state = rollStateDir(layout, roots)
   const { stdout } = await runScript(site, {
     label: 'finish or roll back the move of the data',
-    script: sh['revert-now'],
+    script: sh['roll-back-now'],
     args: [state, revertUnit(layout.serviceName), roots.unitDir, layout.serviceName],
     timeoutMs: 2 * timeForMove(limits),
     failures: {

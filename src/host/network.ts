@@ -115,7 +115,7 @@ export const reachFromHost = async (
 ): Promise<Reach> => {
   const { code, stdout, stderr } = await session.run({
     label: `connect to ${address} port ${port}`,
-    script: sh.reach,
+    script: sh['try-connect'],
     args: [address, port, timeoutSeconds, readSeconds].map(String),
     timeoutMs: 2500 * timeoutSeconds,
   })

@@ -367,7 +367,7 @@ const parseListeners = (rows: Rows): readonly ListenerFact[] => {
   return [...new Map(listeners.map((listener) => [`${listener.port} ${listener.pid}`, listener])).values()]
 }
 
-/** Parses the rows of sh/facts/offers.sh, each a kind and its values. Skips unknown kinds. */
+/** Parses the rows of sh/facts/prerequisites.sh, each a kind and its values. Skips unknown kinds. */
 export const parseOffers = (rows: readonly (readonly string[])[]): HostOffers => {
   const all = (kind: string) => rows.filter(([of]) => of === kind).map((row) => row.slice(1))
   const values = (kind: string) => all(kind).flatMap(([value]) => value || [])

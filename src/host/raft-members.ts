@@ -20,7 +20,7 @@ export const readRaftNow = async (site: Site): Promise<RaftNow> => {
   const { serviceName, dataDir } = site.layout
   const { stdout } = await site.run({
     label: 'read its raft membership',
-    script: sh['raft-now'],
+    script: sh['current-raft-members'],
     args: [serviceName, dataDir],
     timeoutMs: 30_000,
   })

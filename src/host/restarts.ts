@@ -1,5 +1,6 @@
 /**
- * The work of `restart` and `reboot` on a host. sh/lib/boot.sh describes the marker file of a member's turn.
+ * The work of `restart` and `reboot` on a host. sh/lib/restart-progress.sh describes the marker file of a
+ * member's turn.
  */
 import type { RestartOperation } from '../cluster/operations.js'
 import { logDirectory, STATE_DIR } from '../cluster/places.js'
@@ -45,7 +46,7 @@ export const readBootFacts = async (
 ): Promise<BootFacts> => {
   const { stdout } = await runScript(site, {
     label: `read what a ${operation} needs`,
-    script: sh['boot-facts'],
+    script: sh['restart-facts'],
     args: [
       ...bootArguments(site, operation),
       site.root ?? '',
@@ -95,7 +96,7 @@ export const readBootFacts = async (
 export const openTurn = async (site: BootSite, operation: RestartOperation): Promise<string> => {
   const { stdout } = await runScript(site, {
     label: `record the ${operation}`,
-    script: sh['open-turn'],
+    script: sh['begin-restart'],
     args: bootArguments(site, operation),
     timeoutMs: 30_000,
   })
@@ -146,7 +147,7 @@ export const closeTurn = async (
 ): Promise<readonly UnitState[]> => {
   const { stdout } = await runScript(site, {
     label: `record the end of the ${operation}`,
-    script: sh['close-turn'],
+    script: sh['finish-restart'],
     args: [...bootArguments(site, operation), String(Math.ceil(timeoutMs / 1000))],
     timeoutMs: timeoutMs + 60_000,
   })
@@ -157,7 +158,7 @@ export const closeTurn = async (
 export const forgetTurn = async (site: BootSite, operation: RestartOperation): Promise<void> => {
   await runScript(site, {
     label: `delete the marker file of the ${operation}`,
-    script: sh['forget-turn'],
+    script: sh['remove-restart-progress'],
     args: bootArguments(site, operation),
     timeoutMs: 30_000,
   })

@@ -160,7 +160,7 @@ export const buildRestoredData = (
 export const fenceForRestore = (site: Site, record: RestoreRecord): Promise<unknown> =>
   runRestoreScript(site, {
     label: 'record the restore as begun',
-    script: sh['restore-fence'],
+    script: sh['restore-block-start'],
     args: [JSON.stringify(record)],
   })
 
@@ -194,7 +194,7 @@ export const setOldDataAside = (
  */
 export const whileClosed = <T>(site: Site, argv: readonly string[], work: () => Promise<T>): Promise<T> => {
   const command = {
-    script: sh['restore-closed'],
+    script: sh['restore-temporary-etcd'],
     args: [...restoreScriptArguments(site.layout), ...argv],
     timeoutMs: STEP_MS,
   }
@@ -263,7 +263,7 @@ export const openRestored = (
     site,
     {
       label: 'start the restored member',
-      script: sh['restore-open'],
+      script: sh['restore-activate'],
       args: [JSON.stringify(record), how, record.token],
     },
     {

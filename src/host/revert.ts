@@ -24,7 +24,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
   const { layout } = site
   const state = rollStateDir(layout, roots)
   const { stdout } = await runScript(site, {
-    ...stateFolderCommand('set the rollback timer', sh['arm-revert'], [
+    ...stateFolderCommand('set the rollback timer', sh['start-rollback-timer'], [
       state,
       layout.serviceName,
       revertUnit(layout.serviceName),
@@ -32,7 +32,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
       layout.binDir,
       STORE,
       roots.unitDir,
-      sh.revert,
+      sh.rollback,
       ...rolledFiles(layout, roots).flatMap(({ name, path }) => [name, path]),
     ]),
     state: 'the member was not touched',
@@ -60,7 +60,7 @@ export const disarmRevert = async (
 ): Promise<'confirmed' | 'reverted'> => {
   const args = [...revertArguments(site.layout, roots), line, turn ? turnMarkerText(turn) : '']
   const { stdout } = await runScript(site, {
-    ...stateFolderCommand('confirm the change', sh.disarm, args),
+    ...stateFolderCommand('confirm the change', sh['confirm-change'], args),
     failures: {
       ...lockFailures(rollStateDir(site.layout, roots)),
       21: {
@@ -82,7 +82,7 @@ export const revertNow = async (site: Site, roots = ROOTS): Promise<'reverted' |
   const state = rollStateDir(layout, roots)
   const args = [...revertArguments(layout, roots), layout.serviceName]
   const { stdout } = await runScript(site, {
-    ...stateFolderCommand('roll back the change', sh['revert-now'], args),
+    ...stateFolderCommand('roll back the change', sh['roll-back-now'], args),
     timeoutMs: 180_000,
     state: `the previous files are kept in ${state}/previous`,
     failures: ({ stderr }) => ({

@@ -129,7 +129,7 @@ export const stageNext = async (
     content === undefined
       ? []
       : [{ path: `${state}/next/${name}`, mode: '600', owner: 'root', group: 'root', content }]
-  await runOnState(site, state, 'prepare the change of the member', sh['fresh-staging'])
+  await runOnState(site, state, 'prepare the change of the member', sh['create-staging'])
   await putFiles(site, [
     ...file('unit', unit),
     ...file('config', config),

@@ -30,8 +30,8 @@ const newScratchPath = (parent: string): string =>
 
 /**
  * Starts a script on a host, runs `work` once it is ready, then ends it. It gets `stdin` as a line, then
- * heartbeats, and cleans up after a minute without one (sh/lib/scratch-folder.sh). If it does not get ready,
- * `explain` words the Failure.
+ * heartbeats, and cleans up after a minute without one (sh/lib/scratch-directory.sh). If it does not get
+ * ready, `explain` words the Failure.
  */
 export const whileScriptRuns = async <T>(
   session: HostSession,
@@ -104,7 +104,7 @@ const withFolder = <T>(
   work: (folder: string) => Promise<T>,
 ): Promise<T> => {
   const folder = newScratchPath(parent)
-  const command = { script: sh['scratch-folder'], args: [folder, mode, markerDir], timeoutMs: 60_000 }
+  const command = { script: sh['scratch-directory'], args: [folder, mode, markerDir], timeoutMs: 60_000 }
   return whileScriptRuns(session, { label: 'create a temporary directory', ...command }, () => work(folder))
 }
 

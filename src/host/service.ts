@@ -102,7 +102,9 @@ export const lastCrashJournal = async (site: Site): Promise<string> =>
 
 /** Returns etcd's log lines of the last minute about connections rejected for their source address. */
 export const rejectedConnections = async (site: Site): Promise<string> =>
-  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh.rejected, [site.layout.serviceName])
+  readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['rejected-connections'], [
+    site.layout.serviceName,
+  ])
 
 /**
  * Returns the members among `ids` to which this etcd has connected, and from which it still reads a raft
@@ -110,7 +112,7 @@ export const rejectedConnections = async (site: Site): Promise<string> =>
  */
 export const peersWithOpenStream = async (site: Site, ids: readonly string[]): Promise<readonly string[]> => {
   const args = [site.layout.serviceName, ...ids]
-  const lines = await readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['own-streams'], args)
+  const lines = await readDiagnostic(site, `journal of ${site.layout.serviceName}`, sh['raft-streams'], args)
   return ids.filter((id) => lines.split('\n').includes(id))
 }
 

@@ -107,8 +107,8 @@ export const switchOnWithTimer = async (
   await runScript(site, {
     label: 'set the timer and enable authentication',
     what: 'cannot enable authentication',
-    script: sh['switch-on'],
-    args: [state, clusterId, String(seconds), sh['switch-timer'], ...commandAt(site, etcdctlAt(endpoint))],
+    script: sh['enable-auth'],
+    args: [state, clusterId, String(seconds), sh['auth-timer'], ...commandAt(site, etcdctlAt(endpoint))],
     stdin: passwordLine(site) || '\n',
     timeoutMs: SWITCH_MS,
     failures: {
@@ -125,7 +125,7 @@ const LABELS_OF_ENDS = {
   forget: 'remove the authentication rollback timer',
 }
 
-/** The exit code of sh/etcdctl/end-switch.sh if it was too late to confirm, or the timer did not undo. */
+/** The exit code of sh/etcdctl/end-auth-timer.sh if it was too late to confirm, or the timer did not undo. */
 const NOT_DONE = 21
 
 /**
@@ -134,7 +134,12 @@ const NOT_DONE = 21
  */
 export const endSwitch = async (site: Site, how: keyof typeof LABELS_OF_ENDS): Promise<boolean> => {
   const [label, state] = [LABELS_OF_ENDS[how], stateOfService(site)]
-  const result = await site.run({ label, script: sh['end-switch'], args: [state, how], timeoutMs: SWITCH_MS })
+  const result = await site.run({
+    label,
+    script: sh['end-auth-timer'],
+    args: [state, how],
+    timeoutMs: SWITCH_MS,
+  })
   if (result.code === 0 || result.code === NOT_DONE) return result.code === 0
   throw commandFailure(site, `cannot ${label}`, result, lockFailures(state))
 }

@@ -203,7 +203,7 @@ describe('the checks of host requirements', () => {
   const programs = [...new Set(PROGRAM_NEEDS.flatMap((need) => need.programs))].sort()
 
   it('list the same programs as the script that inspects hosts', () => {
-    expect(readShell('facts/offers.sh')).toContain(`for program in ${programs.join(' ')}; do`)
+    expect(readShell('facts/prerequisites.sh')).toContain(`for program in ${programs.join(' ')}; do`)
   })
 
   it('refer only to lines that the unit contains', () => {

@@ -83,7 +83,7 @@ const AFTER_STOP = [
   'made the only member',
 ]
 
-/** The rollback timer writes its line as soon as it has queued the restart (sh/roll/revert.sh). */
+/** The rollback timer writes its line as soon as it has queued the restart (sh/roll/rollback.sh). */
 const QUEUED_RESTART_MS = 5000
 
 const ownEvents = (message: string, at: number, serviceName: string): readonly JournalEvent[] => {

@@ -186,7 +186,7 @@ export const privatePathsCheck: Check = {
   name: 'only root can write to parent directories',
   stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
   find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
-    // Root follows no link in the data directories of an adopted member (sh/lib/pin.sh).
+    // Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
     const leavesData = hasForeignDirectories(desired.layout)
     const relevant = exposed
       .filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))

@@ -1,5 +1,5 @@
 /*
- * What a host must offer, and for which work. sh/facts/offers.sh reads it with the other facts, and
+ * What a host must offer, and for which work. sh/facts/prerequisites.sh reads it with the other facts, and
  * docs/hosts.md states it. A host is asked only for what the planned work needs, so an old one keeps the
  * cluster that it has.
  */

@@ -10,7 +10,7 @@
 
 service=$1 user=$2 data=$3 wal=$4 tail=$5 seconds=$6 members=$7 offset=$8 record=$9 inherited=${10-} newest=
 . lib/path-checks.sh
-. lib/pin.sh
+. lib/user-owned-paths.sh
 . lib/as-user.sh
 . lib/dependents.sh
 . lib/durable.sh

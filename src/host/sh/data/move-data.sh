@@ -14,7 +14,7 @@
 
 state=$1 revert=$2 units=$3 service=$4 seconds=$5
 shift 5
-. lib/roll.sh
+. lib/member-change.sh
 . lib/move.sh
 . lib/dependents.sh
 

@@ -7,7 +7,7 @@ set -e
 service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/pin.sh
+. lib/user-owned-paths.sh
 . lib/property.sh
 . lib/dependents.sh
 

@@ -8,7 +8,7 @@
 
 limit=$1 logged_in=$2 as_file=$3
 shift 3
-. lib/ask-etcdctl.sh
+. lib/etcdctl-batch.sh
 
 decoded() { printf '%s' "${1#=}" | base64 -d; }
 # shellcheck disable=SC2154 # ask_first sets $complaint

@@ -4,7 +4,7 @@
 # of a program is its version.
 
 . lib/path-checks.sh
-. lib/pin.sh
+. lib/user-owned-paths.sh
 . lib/unprivileged.sh
 . lib/unsupported-arch.sh
 

@@ -43,7 +43,7 @@ read -r init </proc/1/comm && say init "$init"
 say machine "$(uname -m)"
 . facts/account.sh
 . facts/mount-of.sh
-. facts/offers.sh
+. facts/prerequisites.sh
 
 # Slow commands run in parallel. Their output is collected separately, because long lines could interleave.
 slow=$(
@@ -70,7 +70,7 @@ read_member() {
 . facts/files.sh
 . lib/as-user.sh
 . facts/addresses.sh
-. facts/at-rest.sh
+. facts/data-access.sh
 . facts/listeners.sh
 {
 . facts/etcds.sh
@@ -79,7 +79,7 @@ read_member() {
 }
 
 # etcdctl runs here to save a round trip. It takes as long as the other facts, so it runs in parallel.
-. lib/ask-etcdctl.sh
+. lib/etcdctl-batch.sh
 case $slow$end in *"ActiveState=active$end"*) ;; *) set -- ;; esac
 if [ $# -le 11 ]; then read_member; else
   shift 11

@@ -3,7 +3,7 @@
 
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 action=$1 file=$2 state=${2%/*}
 
 case $action in

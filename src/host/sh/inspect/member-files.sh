@@ -7,9 +7,9 @@
 pid=$1 uid=$2 gid=$3 groups=$4 container=$5 service=$6
 shift 6
 . lib/member-permissions.sh
-. lib/pair-rules.sh
+. lib/key-pair-checks.sh
 . lib/path-checks.sh
-. lib/pin.sh
+. lib/user-owned-paths.sh
 . lib/unsupported-arch.sh
 member_user
 for helper in ${drop:+setpriv} ${container:+setpriv nsenter unshare}; do

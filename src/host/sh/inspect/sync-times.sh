@@ -10,7 +10,7 @@
 
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/pin.sh
+. lib/user-owned-paths.sh
 . lib/as-user.sh
 . lib/marked-directory.sh
 

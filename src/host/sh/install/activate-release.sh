@@ -4,9 +4,9 @@
 
 set -e
 . lib/path-checks.sh
-. lib/intact.sh
+. lib/release-intact.sh
 
-. lib/switch-to.sh
+. lib/link-release.sh
 
 guard "$1" "$1/$2" "$1/$2/$3"
 intact "$1/$2/$3" || exit 21

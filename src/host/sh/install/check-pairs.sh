@@ -2,7 +2,7 @@
 # Arguments: state directory, then etcd's PID, UID, GID, groups and container cgroups (or '').
 
 state=$1 pid=$2 uid=$3 gid=$4 groups=$5 container=$6
-. lib/roll.sh
+. lib/member-change.sh
 . lib/member-permissions.sh
 . lib/adopted-pairs.sh
 

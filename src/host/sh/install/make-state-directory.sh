@@ -2,6 +2,6 @@
 
 set -e
 . lib/path-checks.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 
 own_state "$1"

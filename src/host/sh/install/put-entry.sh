@@ -11,7 +11,7 @@ kind=$1 path=$2 mode=$3 owner=$4 group=$5 detail=$6
 . lib/path-checks.sh
 . lib/durable.sh
 . lib/as-user.sh
-. lib/pin.sh
+. lib/user-owned-paths.sh
 
 must_pin() { pin "$1" || { [ $? -ne 29 ] || not_private; echo "${1%/*} is not a directory" >&2; exit 28; }; }
 hand_over() {

@@ -1,6 +1,6 @@
 # Exits with 0 if an installed etcd release is complete and unchanged. Argument: its directory.
 
 . lib/path-checks.sh
-. lib/intact.sh
+. lib/release-intact.sh
 
 intact "$1"

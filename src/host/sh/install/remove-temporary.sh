@@ -4,8 +4,8 @@
 # data-dir, wal-dir or ''.
 
 state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5 units=$6 data=$7 wal=$8
-. lib/roll.sh
-. lib/pin.sh
+. lib/member-change.sh
+. lib/user-owned-paths.sh
 . lib/temporary.sh
 
 remove_file() {

@@ -6,7 +6,7 @@
 
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/intact.sh
+. lib/release-intact.sh
 . lib/marked-directory.sh
 . lib/sha256.sh
 . lib/unprivileged.sh

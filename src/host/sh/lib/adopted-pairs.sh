@@ -1,4 +1,4 @@
-# Replaces the keys and certificates of an adopted member at their existing paths. Needs lib/roll.sh and
+# Replaces the keys and certificates of an adopted member at their existing paths. Needs lib/member-change.sh and
 # `$state`.
 # A list has one line for each pair: NAME<TAB>PATH OF KEY<TAB>PATH OF CERTIFICATE. The files beside the list
 # are NAME.key and NAME.crt.
@@ -7,8 +7,8 @@
 # file there. It works in its own subdirectory (the workbench), and uses only hard links and renames, which
 # follow no symlinks.
 
-. lib/pair-rules.sh
-. lib/pin.sh
+. lib/key-pair-checks.sh
+. lib/user-owned-paths.sh
 pairs_tab=$(printf '\t')
 
 # `workbench PATH` enters a subdirectory next to the file that only root can access.

@@ -8,7 +8,7 @@
 
 # shellcheck source=/dev/null # most scripts have it already, and ShellCheck misreads a second copy
 . lib/path-checks.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 
 # Sets $_note to the path of the marker file that lists a service's dependent units.
 find_note() { _note=${state:-/var/lib/etcd-deploy/$1}/dependents; }

@@ -9,7 +9,7 @@ drops=$units/$service.service.d notes=$state/destroyed
 fence=$drops/etcd-deploy-destroyed.conf
 # The marker files that a destroy deletes from the state directory. Anything else there is kept.
 state_files='authentication bootstrap dependents dependents-down dependents-started downgrade health-before next previous .previous .done outcome .outcome reboot reboot-without renamed restart restore restore-log restore-port restored turn users'
-. lib/roll.sh
+. lib/member-change.sh
 . lib/as-user.sh
 
 guard "$notes" "$drops"

@@ -1,5 +1,5 @@
 # Moves a member's directories as part of an unconfirmed change, and back. The caller must include
-# lib/roll.sh, lock the state directory, and set `$service` and `$units`.
+# lib/member-change.sh, lock the state directory, and set `$service` and `$units`.
 #
 # These files in `previous/` record a move. Each is synced before the step that depends on it:
 # - `moves` has one line each for the service user and a timestamp.

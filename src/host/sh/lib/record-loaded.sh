@@ -6,7 +6,7 @@ state=$1 service=$2 units=$3 tab='	' end='
 '
 shift 3
 . lib/path-checks.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 . lib/show-service.sh
 . lib/loaded.sh
 

@@ -2,7 +2,7 @@
 # `$state`. The file `cluster` in `$note` exists during that period, and `undone` once a rollback is
 # requested.
 
-. lib/roll.sh
+. lib/member-change.sh
 . lib/etcdctl-environment.sh
 
 note=$state/authentication unit=etcd-deploy-authentication-${state##*/}

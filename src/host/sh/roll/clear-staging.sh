@@ -3,7 +3,7 @@
 # Argument: state directory.
 
 state=$1
-. lib/roll.sh
+. lib/member-change.sh
 
 [ -d "$state/next" ] || exit 0
 own_state "$state" || exit 33

@@ -2,5 +2,5 @@
 
 . lib/show-service.sh
 [ ! -d "$2/previous" ] || echo Unconfirmed=yes
-. lib/serving.sh
+. lib/current-service.sh
 if [ -f "$2/renamed" ]; then show_service "$(serving "$1" "$2")"; else show_service "$1"; fi

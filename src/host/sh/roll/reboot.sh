@@ -2,7 +2,7 @@
 # Arguments: state directory, service, `restart` or `reboot`, the boot ID before the reboot, and a line for
 # the journal.
 
-. lib/boot.sh
+. lib/restart-progress.sh
 . lib/dependents.sh
 . lib/journal.sh
 

@@ -7,10 +7,10 @@
 
 state=$1 revert=$2 bin=$3 store=$4
 shift 4
-. lib/intact.sh
-. lib/switch-to.sh
+. lib/release-intact.sh
+. lib/link-release.sh
 
-. lib/roll.sh
+. lib/member-change.sh
 . lib/with-group.sh
 . lib/adopted-pairs.sh
 

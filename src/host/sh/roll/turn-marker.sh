@@ -3,7 +3,7 @@
 
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 text=$1
 shift
 

@@ -6,7 +6,7 @@
 # Arguments: state directory, service.
 
 state=$1 service=$2
-. lib/roll.sh
+. lib/member-change.sh
 
 unconfirmed && [ -z "$(outcome)" ] || exit 0
 [ -e "$state/previous/swapped" ] || { echo same-process; exit 0; }

@@ -3,8 +3,8 @@
 # ''), and the address and port of its metrics without TLS.
 
 state=$2
-. lib/roll.sh
-. lib/hand-over.sh
+. lib/member-change.sh
+. lib/unit-migration.sh
 . lib/dependents.sh
 . lib/allow-start.sh
 . lib/thaw.sh

@@ -3,7 +3,7 @@
 # Arguments: service, and `adopted` for an adopted service, which is started but not enabled.
 
 state=
-. lib/roll.sh
+. lib/member-change.sh
 . lib/dependents.sh
 . lib/allow-start.sh
 

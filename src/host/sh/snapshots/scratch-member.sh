@@ -7,7 +7,7 @@
 # `stored` means an existing snapshot: it is copied, and its status is written to the file `facts`. `new`
 # means one that this run has just taken and verified: it is hard-linked, which saves time and space.
 
-. lib/scratch-folder.sh
+. lib/scratch-directory.sh
 . lib/scratch-etcd.sh
 . lib/database-pages.sh
 . lib/tool-error.sh

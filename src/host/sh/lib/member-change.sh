@@ -8,7 +8,7 @@
 stop() { echo "$2" >&2; exit "$1"; }
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 
 # Locks the state directory until the script ends. Only root can open the lock file, so no other user can
 # block it.
@@ -40,7 +40,7 @@ unconfirmed() { [ -d "$state/previous" ]; }
 # shellcheck disable=SC2034 # whoever calls it reads it
 beside() { temp=${1%/*}/.${1##*/}.etcd-deploy-roll; }
 . lib/property.sh
-. lib/serving.sh
+. lib/current-service.sh
 # Sets $pid and $since to the PID and the monotonic start time of a service's main process, or to 0 if none
 # runs. $last_start is that time even if the process has ended.
 main_process() {

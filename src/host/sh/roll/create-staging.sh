@@ -2,7 +2,7 @@
 # can read it. Argument: state directory.
 
 state=$1
-. lib/roll.sh
+. lib/member-change.sh
 
 take_lock
 set -- "$state/next"

@@ -1,7 +1,7 @@
 # Records that a member is about to be restarted or its host rebooted, and prints the boot ID.
 # Arguments: state directory, service, `restart` or `reboot`.
 
-. lib/boot.sh
+. lib/restart-progress.sh
 own_state "$state" || exit 23
 # Reload systemd if the unit has changed, so that the restart uses the files on disk, which the plan checked.
 [ "$(property "$service" NeedDaemonReload)" != yes ] || systemctl daemon-reload || exit 26

@@ -3,7 +3,7 @@
 # Arguments: state directory, service, `restart` or `reboot`, a prefix for system paths (empty except in
 # tests), the database, the WAL directory, then the paths that etcd needs to start.
 
-. lib/boot.sh
+. lib/restart-progress.sh
 root=$1 database=$2 log=$3
 shift 3
 say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
@@ -29,8 +29,8 @@ if has_open "$main" "$database".tmp* "${database%/*}"/tmp*; then say writing; fi
 [ "$operation" = reboot ] || exit 0
 
 in_container=$(systemd-detect-virt --container 2>/dev/null) || in_container=
-. facts/reboot-need.sh
-. facts/lasting.sh
+. facts/needs-reboot.sh
+. facts/survives-reboot.sh
 reboot_need
 running_services | sed 's/^/service	/'
 

@@ -3,7 +3,7 @@
 # Arguments: state directory, rollback unit, unit directory, service.
 
 state=$1 revert=$2 units=$3 service=$4
-. lib/roll.sh
+. lib/member-change.sh
 
 guard "$state" "$units"
 # If the member's data is being moved, wait for that without a timeout: the copy can take long, and may still

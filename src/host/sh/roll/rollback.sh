@@ -10,8 +10,8 @@
 LC_ALL=C SYSTEMD_COLORS=0 SYSTEMD_PAGER='' PATH=$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 export LC_ALL SYSTEMD_COLORS SYSTEMD_PAGER PATH
 state=$(cd -- "$(dirname -- "$0")/.." && pwd) || exit 1
-. lib/roll.sh
-. lib/hand-over.sh
+. lib/member-change.sh
+. lib/unit-migration.sh
 . lib/move.sh
 . lib/adopted-pairs.sh
 . lib/dependents.sh

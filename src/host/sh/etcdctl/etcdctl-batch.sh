@@ -2,7 +2,7 @@
 # and output as a row.
 # Arguments: for each command a timeout in seconds, an argument count, and the arguments.
 
-. lib/ask-etcdctl.sh
+. lib/etcdctl-batch.sh
 ask_first "$@" || exit 0
 shift $((2 + $2))
 ask_all "$@"

@@ -1,5 +1,5 @@
 # Enables authentication, after starting a timer that disables it again unless the logins are verified.
-# Arguments: state directory, the cluster's ID, seconds, the text of the timer's script (switch-timer.sh),
+# Arguments: state directory, the cluster's ID, seconds, the text of the timer's script (auth-timer.sh),
 # then etcdctl with its flags.
 # stdin is a line with the password of the login, which may be empty.
 # Exit codes 22 to 24: authentication was not changed.

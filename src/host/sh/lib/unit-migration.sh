@@ -1,5 +1,5 @@
 # Moves a member to a new systemd unit, and back on a rollback. The new unit may have another service name or
-# user, or replace one that another tool wrote. The caller must include lib/roll.sh and lock the state
+# user, or replace one that another tool wrote. The caller must include lib/member-change.sh and lock the state
 # directory.
 #
 # The file `hand-over` describes the move, with one line each for: old service, old user, new service, new

@@ -4,7 +4,7 @@
 # the marker file for the member's unfinished step or ''.
 
 state=$1 revert=$2 units=$3 line=$4 turn=${5-}
-. lib/roll.sh
+. lib/member-change.sh
 . lib/journal.sh
 . lib/dependents.sh
 

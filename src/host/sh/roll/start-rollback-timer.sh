@@ -6,7 +6,7 @@
 
 state=$1 service=$2 revert=$3 seconds=$4 bin=$5 store=$6 units=$7 script=$8
 shift 8
-. lib/roll.sh
+. lib/member-change.sh
 . lib/keep-binary.sh
 
 command -v systemd-run >/dev/null || stop 23 'systemd-run'

@@ -16,7 +16,7 @@ state=$1 service=$2 operation=$3 note=$1/$3 unwanted=$1/$3-without
 shift 3
 . lib/path-checks.sh
 . lib/durable.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 . lib/property.sh
 read -r boot_id </proc/sys/kernel/random/boot_id
 

@@ -5,7 +5,7 @@
 
 set -e
 . lib/restore.sh
-. lib/own-state.sh
+. lib/state-directory.sh
 take_turn
 
 own_state "$state"
