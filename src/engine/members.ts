@@ -1,3 +1,4 @@
+import { JOINED_ENTRY } from '../cluster/roll/history.js'
 import type { RollPhase } from '../cluster/roll/phase.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import { errorSentence } from '../failure.js'
@@ -195,7 +196,7 @@ export const createJoinEngine = (settle: Settle, beforePromotion?: Settle) =>
         const logDeferred = (error: unknown): void =>
           driver.say(`${member}: left to the next run: ${errorSentence(error)}`)
         await settle(member).catch(logDeferred)
-        await driver.audit(member, `joined the cluster as member ${id}`).catch(logDeferred)
+        await driver.audit(member, `${JOINED_ENTRY} as member ${id}`).catch(logDeferred)
       }),
     )
     return successResult(work)

@@ -1,5 +1,5 @@
 /** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
-import { RESTARTED_ENTRY } from '../cluster/roll/history.js'
+import { REBOOTED_ENTRY, RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
 import { formatDuration } from '../time/format.js'
@@ -96,7 +96,7 @@ const restartAsItIs =
     await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid)
     work.rolled.push(member)
     await driver
-      .audit(member, isReboot ? 'rebooted, and healthy again' : RESTARTED_ENTRY)
+      .audit(member, isReboot ? REBOOTED_ENTRY : RESTARTED_ENTRY)
       .catch((error: unknown) =>
         driver.say(`${member}: could not write the audit line to its journal: ${errorClause(error)}`),
       )

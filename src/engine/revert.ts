@@ -2,7 +2,7 @@
 // its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
 // the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
 
-import { ROLLED_ENTRY } from '../cluster/roll/history.js'
+import { ROLLED_BACK_ENTRY, ROLLED_ENTRY } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
 import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
@@ -206,7 +206,7 @@ export const awaitAndDescribeRevert = async (
     closely: [member],
     onCancel: 'shorten',
   })
-  await driver.audit(member, 'reverted').catch((error: unknown) => driver.say(errorSentence(error)))
+  await driver.audit(member, ROLLED_BACK_ENTRY).catch((error: unknown) => driver.say(errorSentence(error)))
   if (!verdict.ok) {
     const { reason, final } = verdict
     const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason
@@ -431,5 +431,5 @@ const recordCertificateRevert = async (work: EngineState, member: string): Promi
   driver.say(
     `${member}: the new certificate was rolled back because it is unknown whether the other members accept it`,
   )
-  await driver.audit(member, 'reverted').catch((error: unknown) => driver.say(errorSentence(error)))
+  await driver.audit(member, ROLLED_BACK_ENTRY).catch((error: unknown) => driver.say(errorSentence(error)))
 }

@@ -1,4 +1,5 @@
 import { tlsFilePaths, unitPath } from '../../cluster/places.js'
+import { BOOTSTRAPPED_ENTRY } from '../../cluster/roll/history.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { Failure, errorSentence, stepIn } from '../../failure.js'
 import { retireRemovedMember } from '../../host/data.js'
@@ -52,7 +53,7 @@ export const startNewCluster = async (
     const until = waits ? { listensOn: desired.etcd.peerPort } : undefined
     await enableAndStart(host.site, until)
     // The journal line is not awaited, because members may already be active.
-    void context.audit(host, `started as a member of a new cluster, etcd ${desired.release.version}`)
+    void context.audit(host, `${BOOTSTRAPPED_ENTRY} etcd ${desired.release.version}`)
   }
   const [first] = [...starting].sort(byPeerUrl)
   const firstStart = first && start(first, starting.length > 1)

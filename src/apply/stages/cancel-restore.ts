@@ -3,6 +3,7 @@
  * dies in between leaves the same work to the next one.
  */
 import { FINISH_COMMITTED_RESTORE, isRestoreUnfinished } from '../../cluster/data/restore-record.js'
+import { RESTORE_CANCELLED_ENTRY } from '../../cluster/roll/history.js'
 import { errorSentence, Failure, runOf, stepIn } from '../../failure.js'
 import { putOldDataBack, readRestoreTraces } from '../../host/restore.js'
 import { serviceState } from '../../host/service.js'
@@ -82,7 +83,7 @@ const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]):
   await awaitAll(
     hosts.map(async (host) => {
       await inTurn(host.site, () => putOldDataBack(host.site, host.former, { keepsRecord: true }))
-      void context.audit(host, 'cancelled an unfinished restore')
+      void context.audit(host, RESTORE_CANCELLED_ENTRY)
     }),
     { signal },
   )

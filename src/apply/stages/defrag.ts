@@ -1,4 +1,5 @@
 import { shell } from '../../advised-command.js'
+import { ALARM_DISARMED_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase, inMebibytes } from '../../cluster/sizes.js'
 import { parseAlarms } from '../../cluster/status/alarms.js'
 import { type StatusEntry, stepOnAuthenticationError } from '../../cluster/status/answers.js'
@@ -100,7 +101,7 @@ export const disarmNoSpaceAlarm = async (
   const access = { endpoint: host.member.clientUrl, commandTimeoutMs: consensusTimeoutMs(requestMs) }
   const answer = toAnswer(await runEtcdctl(host.site, alarmDisarm(access)), () => undefined)
   if (!answer.ok) throw disarmFailure({ where: host.member.name, why: answer.reason, ...RESUME })
-  await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')))
+  await Promise.all(hosts.map((each) => context.audit(each, ALARM_DISARMED_ENTRY)))
   await measureCommitLatency({
     endpoint: host.member.clientUrl,
     name: host.member.name,

@@ -1,7 +1,7 @@
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { hasPeerUrl, type Member } from '../../cluster/member.js'
-import { JOINS_ROLLOUT_ENTRY } from '../../cluster/roll/history.js'
+import { JOINS_ROLLOUT_ENTRY, ONLY_MEMBER_ENTRY } from '../../cluster/roll/history.js'
 import { sameRaftMembers, canLoseMembers } from '../../cluster/status/raft-members.js'
 import { createJoinEngine, removeEngine, MEMBER_RULES } from '../../engine/members.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
@@ -243,10 +243,7 @@ export const rebuildFromOneMember = async (
       await restartService(host.site)
       await waitUntilActive({ ...context, hosts: [host] }, () => undefined)
     }
-    await context.audit(
-      host,
-      `made the only member of its cluster (--force-new-cluster), as member ${item.id}`,
-    )
+    await context.audit(host, `${ONLY_MEMBER_ENTRY} (--force-new-cluster), as member ${item.id}`)
     notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`)
   }
 }

@@ -1,4 +1,5 @@
 import { type FolderMove, logDirectory } from '../../cluster/places.js'
+import { DATA_MOVED_ENTRY, STARTED_AFTER_MOVE_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { MEMBER_RULES, createMoveEngine } from '../../engine/members.js'
 import { Failure, errorSentence } from '../../failure.js'
@@ -71,7 +72,7 @@ const relocateMemberData = async (
   for (const path of originals ?? [])
     say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`)
   const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ')
-  await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`)
+  await context.audit(host, moved === '' ? STARTED_AFTER_MOVE_ENTRY : `${DATA_MOVED_ENTRY} ${moved}`)
 }
 
 /**

@@ -9,6 +9,7 @@ import {
   type RestoreRecord,
   revisionBump,
 } from '../../cluster/data/restore-record.js'
+import { RESTORED_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { toAnswer } from '../../etcd/api/replies.js'
 import { parseSnapshotStatus, snapshotTool } from '../../etcd/storage/data.js'
@@ -302,7 +303,7 @@ export const startRestoredMembers: Executor = async (items, context) => {
         ? 'start'
         : 'enable'
     await inTurn(host.site, () => openRestored(host.site, opened, how))
-    void context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`)
+    void context.audit(host, `${RESTORED_ENTRY} ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
   // There is no verdict if members are missing, and the others may then lack a quorum.
   if (membersIn(context.plan.stages, 'verify').length > 0)

@@ -40,14 +40,35 @@ export interface MemberEvidence extends Pick<MemberHistory, 'member' | 'version'
   readonly latencyMs?: number | undefined
 }
 
-/** How the audit entries of a history begin. Hosts have stored these texts, so they must not change. */
+/** How the audit entries that later runs read begin. Hosts have stored these texts, so they must not change. */
 export const ROLLED_ENTRY = 'rolled, serves'
 export const RESTARTED_ENTRY = 'restarted, and healthy again'
 export const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,'
 export const JOINED_ENTRY = 'joined the cluster'
 export const RESTORED_ENTRY = 'restored'
+export const REBOOTED_ENTRY = 'rebooted, and healthy again'
+export const DATA_MOVED_ENTRY = 'data moved:'
+export const STARTED_AFTER_MOVE_ENTRY = 'started where its data had been moved'
+export const RESTORE_CANCELLED_ENTRY = 'cancelled an unfinished restore'
+export const ONLY_MEMBER_ENTRY = 'made the only member of its cluster'
+export const ROLLED_BACK_ENTRY = 'reverted'
+export const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed'
 export const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout'
 export const SETTINGS_ENDED_ENTRY = 'staged settings ended'
+
+/** The entries that a run writes after it has stopped a member. They tell its work from an outage. */
+export const ENTRIES_AFTER_STOP = [
+  ROLLED_ENTRY,
+  RESTARTED_ENTRY,
+  BOOTSTRAPPED_ENTRY,
+  JOINED_ENTRY,
+  RESTORED_ENTRY,
+  REBOOTED_ENTRY,
+  DATA_MOVED_ENTRY,
+  STARTED_AFTER_MOVE_ENTRY,
+  RESTORE_CANCELLED_ENTRY,
+  ONLY_MEMBER_ENTRY,
+]
 
 /** What a restart by a deploy changes. A repair changes none of these. */
 export type RolledChange = 'version' | 'settings' | 'staged-settings'

@@ -1,11 +1,5 @@
 /** Reads a member's recent past from the journal, and parses the rows of host/sh/inspect/last-hour.sh. */
-import {
-  BOOTSTRAPPED_ENTRY,
-  JOINED_ENTRY,
-  RESTARTED_ENTRY,
-  RESTORED_ENTRY,
-  ROLLED_ENTRY,
-} from '../../cluster/roll/history.js'
+import { ALARM_DISARMED_ENTRY, ENTRIES_AFTER_STOP, ROLLED_BACK_ENTRY } from '../../cluster/roll/history.js'
 import { errorClause } from '../../failure.js'
 import { type JournalEvent, type MemberJournal, RECENT_OUTAGE_MINUTES } from '../../health/timeline.js'
 import { expectedGap, knownSignal, type Signal, unexpectedGap } from '../../health/signal.js'
@@ -69,20 +63,6 @@ export const parseMemberJournal = (output: string, serviceName: string): Signal<
 
 const isTime = (ms: number): boolean => !Number.isNaN(new Date(ms).getTime())
 
-/** The audit entries that a run writes after it has stopped a member begin with one of these. */
-const AFTER_STOP = [
-  ROLLED_ENTRY,
-  RESTARTED_ENTRY,
-  BOOTSTRAPPED_ENTRY,
-  JOINED_ENTRY,
-  RESTORED_ENTRY,
-  'rebooted,',
-  'data moved',
-  'started where its data had been moved',
-  'cancelled an unfinished restore',
-  'made the only member',
-]
-
 /** The rollback timer writes its line as soon as it has queued the restart (sh/roll/rollback.sh). */
 const QUEUED_RESTART_MS = 5000
 
@@ -91,9 +71,9 @@ const ownEvents = (message: string, at: number, serviceName: string): readonly J
     return [{ type: 'rolled-back', at: at + QUEUED_RESTART_MS }]
   const { what = '', service = serviceName } = parseAuditLine(message) ?? {}
   if (service !== serviceName) return []
-  if (what === 'reverted') return [{ type: 'rolled-back', at }]
-  if (what === 'alarm NOSPACE disarmed') return [{ type: 'disarmed', at, alarm: 'NOSPACE' }]
-  return AFTER_STOP.some((prefix) => what.startsWith(prefix)) ? [{ type: 'changed', at }] : []
+  if (what === ROLLED_BACK_ENTRY) return [{ type: 'rolled-back', at }]
+  if (what === ALARM_DISARMED_ENTRY) return [{ type: 'disarmed', at, alarm: 'NOSPACE' }]
+  return ENTRIES_AFTER_STOP.some((prefix) => what.startsWith(prefix)) ? [{ type: 'changed', at }] : []
 }
 
 /** What precedes the message: in JSON, with `--log-format=console`, and with the two loggers of etcd 3.4. */

@@ -86,9 +86,9 @@ const upgradeWitness = (history: MemberHistory, plan: ReadyPlan, observed: Obser
  * the restart operation cannot accept a crash.
  */
 const removedByChoice = ({ stages }: ReadyPlan, observed: Observed): readonly string[] =>
-  isMemberDown(observed) ? [] : membersIn(stages, 'remove')
+  isAnyStatusMissing(observed) ? [] : membersIn(stages, 'remove')
 
-const isMemberDown = ({ cluster }: Observed): boolean =>
+const isAnyStatusMissing = ({ cluster }: Observed): boolean =>
   cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length
 
 const settingsWitnesses = (plan: ReadyPlan, asked: Desired, observed: Observed): readonly Witness[] => {
@@ -130,7 +130,7 @@ const crashFindings = (
 /** The restart operation needs every member to be up, and every host to have a member. */
 const crashRemedy = (member: string, rollBack: string, plan: ReadyPlan, observed: Observed): RunRemedy => {
   const next = crashAdvice(member, rollBack)
-  if (!isMemberDown(observed))
+  if (!isAnyStatusMissing(observed))
     return membersIn(plan.stages, 'join', 'remove').length === 0
       ? { next, advice: ACCEPT_CRASH }
       : {
