@@ -178,6 +178,21 @@ export class Cluster {
     return this.addAuthority({ certFile, keyFile })
   }
 
+  get clientPort(): string {
+    return this.wanted.inputs['client-port'] ?? CLIENT_PORTS[0]!
+  }
+
+  /** Returns the TLS endpoint that the workflow gives a host's member. */
+  endpointOf(host: number): Way {
+    return { url: `https://${this.address(host)}:${this.clientPort}`, secureContext: this.contexts[0]! }
+  }
+
+  /** Returns the clients' certificate from the newest CA, as inputs. */
+  clientCertificateInputs(): Texts {
+    const { client } = this.authorities[0]!
+    return { 'client-cert': client.certificate, 'client-key': client.key }
+  }
+
   private waysTo(host: number): readonly Way[] {
     const urls = this.addressesOf(host).flatMap((address) =>
       CLIENT_PORTS.map((port) => `https://${address}:${port}`),

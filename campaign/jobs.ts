@@ -49,7 +49,9 @@ export const startJob = async (cluster: Cluster, job: Job, more: StartOptions = 
   const inputs = await inputsOf(cluster, job)
   const file = join(cluster.folder, `run-${String(++cluster.runs).padStart(3, '0')}-${job.operation}.log`)
   const started = await start(inputs, { ...cluster.ground.options, ...more })
-  const shown = Object.entries(inputs).filter(([input]) => !/^(?:ssh-|ca-(?:cert|key)|archive-)/.test(input))
+  const shown = Object.entries(inputs).filter(
+    ([input]) => !/^(?:ssh-|ca-(?:cert|key)|client-(?:cert|key)|archive-)/.test(input),
+  )
   const limit = setTimeout(() => started.signal('SIGKILL'), LONGEST_RUN_MS)
   const done = started.done.then(async (result) => {
     clearTimeout(limit)

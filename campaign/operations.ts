@@ -4,12 +4,13 @@ import { join } from 'node:path'
 import { FAILS_AT_START, START_FAILURE } from '../lab/start-failure.js'
 import type { Backup, Cluster } from './cluster.js'
 import { below, headerOf } from './etcd.js'
+import { checkWithFaultPair } from './fault-pairs.js'
 import { Harm } from './violations.js'
 import { eventually, loseData, reinstall, releasesOf, removeDependent } from './hosts.js'
 import { DEPLOY, type Job } from './jobs.js'
 import { FIXED, judgeBackup, judgeDiagnosis, judgeStage, reportsUnreadDatabase } from './checkers.js'
 import type { Random } from './random.js'
-import { hasOwnLayout, spareHosts, withInputs } from './desired-state.js'
+import { hasOwnLayout, hasTls, spareHosts, withInputs } from './desired-state.js'
 import { type Wish, WISHES, type WishName } from './requested-changes.js'
 
 export interface Operation {
@@ -113,6 +114,16 @@ const versionChangesOf = ({ wanted, lab }: Cluster): readonly Wish[] =>
 const EVENTS = {
   nothing: { runs: ['deploy'], allows: 'others', begin: () => [DEPLOY] },
   health: { runs: ['health'], allows: 'others', begin: () => [{ operation: 'health' }] },
+  'fault-pair': {
+    runs: ['health'],
+    fits: (cluster) => hasThree(cluster) && hasTls(cluster.wanted),
+    allows: 'others',
+    hitsMembers: true,
+    begin: async (cluster, random) => {
+      await checkWithFaultPair(cluster, random)
+      return [DEPLOY]
+    },
+  },
   status: { runs: ['status'], allows: 'others', begin: () => [{ operation: 'status' }] },
   diagnose: {
     runs: ['diagnose'],

@@ -1,0 +1,190 @@
+/** Injects two lasting faults at once, and compares each kind of health check with what clients get. */
+import { randomBytes } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { compareWithClients, type HealthCheckResult } from './client-experience.js'
+import type { Cluster } from './cluster.js'
+import type { Texts } from './desired-state.js'
+import { eventually } from './hosts.js'
+import { runJob } from './jobs.js'
+import type { Random } from './random.js'
+import { Harm } from './violations.js'
+
+type Undo = () => Promise<unknown>
+
+interface LastingFault {
+  /** True if the fault may hit all members instead of one. */
+  readonly maySpread?: true
+  inject(cluster: Cluster, host: number): Promise<Undo>
+}
+
+const withCommands = async ({ lab }: Cluster, host: number, inject: string, undo: string): Promise<Undo> => {
+  await lab.on(host, inject)
+  return () => lab.on(host, undo)
+}
+
+/** Unlike the lab's firewall, a routing rule also shuts the runner out. */
+const dropPackets = (cluster: Cluster, host: number, ...selectors: readonly string[]): Promise<Undo> => {
+  const rules = (verb: string): string =>
+    selectors
+      .flatMap((selector) => ['-4', '-6'].map((family) => `ip ${family} rule ${verb} ${selector} blackhole`))
+      .join(' && ')
+  return withCommands(cluster, host, rules('add'), rules('del'))
+}
+
+const withFirewall = async ({ lab }: Cluster, host: number, ...rule: readonly string[]): Promise<Undo> => {
+  await lab.command('firewall', String(host), ...rule)
+  return () => lab.command('firewall', String(host), 'off')
+}
+
+const peerPortOf = ({ wanted }: Cluster): string => wanted.inputs['peer-port'] ?? '2380'
+
+/** The values of `AlarmRequest.action` and `AlarmType` in etcd's rpc.proto. */
+const [ACTIVATE, DEACTIVATE, NOSPACE] = [1n, 2n, 1n]
+const RECOVERY_MS = 150_000
+
+/** In the order of injection: the first two need a member that serves. */
+const LASTING_FAULTS: Readonly<Record<string, LastingFault>> = {
+  alarm: {
+    inject: async (cluster, host) => {
+      const send = (action: bigint) =>
+        cluster.at(host, (member) =>
+          member.ask('Maintenance/Alarm', { 1: action, 2: cluster.memberIds.get(host)!, 3: NOSPACE }),
+        )
+      await send(ACTIVATE)
+      return () => eventually(() => send(DEACTIVATE).then(Boolean, () => false), RECOVERY_MS)
+    },
+  },
+  'large-packets-dropped': {
+    maySpread: true,
+    inject: async (cluster, host) => {
+      const undo = await withFirewall(cluster, host, 'drop-over', '1400')
+      // Heartbeats still pass, but every later entry waits behind this one, which may time out.
+      await cluster
+        .at(host, (member) => member.ask('KV/Put', { 1: 'large', 2: randomBytes(5000) }))
+        .catch(() => undefined)
+      return undo
+    },
+  },
+  'new-peer-connections-dropped': {
+    maySpread: true,
+    inject: (cluster, host) => withFirewall(cluster, host, 'drop-new', peerPortOf(cluster)),
+  },
+  'client-port-closed': {
+    maySpread: true,
+    inject: (cluster, host) => dropPackets(cluster, host, `sport ${cluster.clientPort}`),
+  },
+  partitioned: {
+    inject: (cluster, host) =>
+      dropPackets(cluster, host, `sport ${peerPortOf(cluster)}`, `dport ${peerPortOf(cluster)}`),
+  },
+  suspended: {
+    inject: (cluster, host) => {
+      const signal = (name: string) => `systemctl kill -s ${name} ${cluster.service}`
+      // The other fault may have stopped the service.
+      return withCommands(cluster, host, signal('STOP'), `${signal('CONT')} || :`)
+    },
+  },
+  stopped: {
+    inject: (cluster, host) => {
+      const { service } = cluster
+      return withCommands(
+        cluster,
+        host,
+        `systemctl kill -s KILL ${service}; systemctl stop ${service}`,
+        `systemctl start --no-block ${service}`,
+      )
+    },
+  },
+}
+
+/** Returns two different faults in the order of injection, each with the hosts that it hits. */
+export const chooseFaultPair = (
+  random: Random,
+  members: readonly number[],
+): readonly { readonly name: string; readonly hosts: readonly number[] }[] => {
+  const names = Object.keys(LASTING_FAULTS)
+  const chosen = random.shuffled('lasting faults', names).slice(0, 2)
+  return names
+    .filter((name) => chosen.includes(name))
+    .map((name) => {
+      const hitsAll = LASTING_FAULTS[name]!.maySpread && random.share(`${name} spreads`) < 0.5
+      return { name, hosts: hitsAll ? members : [random.pick(`${name} host`, members)] }
+    })
+}
+
+const UNPRIVILEGED_USER = 'etcd-health'
+
+/** Returns the inputs that each mode has besides those of the workflow. An empty value removes an input. */
+const inputsByMode = async (cluster: Cluster): Promise<Readonly<Record<string, Texts>>> => {
+  const sshInputs = Object.keys(await cluster.inputs()).filter((input) =>
+    /^(?:hosts$|ssh-|service-name|snapshot-)/.test(input),
+  )
+  const { members, inputs } = cluster.wanted
+  return {
+    root: {},
+    withoutRoot: { 'ssh-user': UNPRIVILEGED_USER, 'ca-key': '' },
+    endpoints: {
+      ...Object.fromEntries([...sshInputs, 'ca-key'].map((input) => [input, ''])),
+      endpoints: members.map((host) => cluster.endpointOf(host).url).join('\n'),
+      version: inputs['version']!,
+      ...cluster.clientCertificateInputs(),
+    },
+  }
+}
+
+const runChecks = async (cluster: Cluster): Promise<readonly HealthCheckResult[]> =>
+  Promise.all(
+    Object.entries(await inputsByMode(cluster)).map(async ([mode, inputs]) => {
+      const { outputs, report } = await runJob(cluster, {
+        operation: 'health',
+        inputs: { ...inputs, 'health-timeout': '3s' },
+      })
+      const { verdict } = (report ?? {}) as { verdict?: { unchecked?: readonly { kind: string }[] } }
+      // A run that ends before its verdict would look like one that found the fault.
+      if (!verdict) throw new Error(`the health check ${mode} has no verdict: ${outputs['failure']}`)
+      const findings = JSON.parse(outputs['findings']!) as HealthCheckResult['findings']
+      return { mode, findings, unchecked: (verdict.unchecked ?? []).map(({ kind }) => kind) }
+    }),
+  )
+
+/** Several election timeouts, so that the faults have taken effect before the checks start. */
+const SETTLE_MS = 6000
+
+/** Throws Harm if a check vouches for something that clients have lost. Removes the faults in any case. */
+export const checkWithFaultPair = async (cluster: Cluster, random: Random): Promise<void> => {
+  const { lab, service } = cluster
+  const { members } = cluster.wanted
+  for (const host of members)
+    await lab
+      .on(host, `id ${UNPRIVILEGED_USER}`)
+      .catch(() => lab.command('user', String(host), UNPRIVILEGED_USER))
+  const faults = chooseFaultPair(random, members)
+  const label = faults.map(({ name, hosts }) => `${name} on ${hosts.join(', ')}`).join(' and ')
+  const undos: Undo[] = []
+  try {
+    for (const { name, hosts } of faults)
+      undos.unshift(...(await Promise.all(hosts.map((host) => LASTING_FAULTS[name]!.inject(cluster, host)))))
+    await sleep(SETTLE_MS)
+    const checks = await runChecks(cluster)
+    const host = random.pick('restarted host', members)
+    const restart = () => lab.on(host, `systemctl stop ${service}; systemctl start --no-block ${service}`)
+    const { lost, violations } = await compareWithClients(
+      {
+        members: members.map((member) => cluster.endpointOf(member)),
+        restartable: { member: cluster.endpointOf(host), restart },
+      },
+      checks,
+    )
+    const passed = checks.filter(({ findings }) => findings.every(({ severity }) => severity !== 'error'))
+    cluster.ground.say(
+      `     ${label}; checks that pass: ${passed.map(({ mode }) => mode).join(', ') || 'none'}` +
+        (lost.length > 0 ? `; clients lose: ${lost.join(', ')}` : ''),
+    )
+    if (violations.length > 0) throw new Harm('false-green', `${label}: ${violations.join('; ')}`)
+  } finally {
+    for (const undo of undos) await undo()
+  }
+  // After an outage, TCP can stay silent for as long again.
+  if (!(await eventually(() => cluster.serves(), RECOVERY_MS)))
+    throw new Error(`the cluster did not recover from ${label}`)
+}
