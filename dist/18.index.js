@@ -11609,8 +11609,8 @@ const upgradeWitness = (history, plan, observed) => {
 		? witness(oldest)
 		: undefined;
 };
-const removedByChoice = ({ stages }, observed) => isMemberDown(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
-const isMemberDown = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
+const removedByChoice = ({ stages }, observed) => isAnyStatusMissing(observed) ? [] : (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages, 'remove');
+const isAnyStatusMissing = ({ cluster }) => cluster?.statuses === undefined || cluster.statuses.length < cluster.members.length;
 const settingsWitnesses = (plan, asked, observed) => {
 	const spreading = (0,_staged_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .membersWhoseSettingsSpread */ .Kp)(plan, observed, asked.etcd.args);
 	const removed = removedByChoice(plan, observed);
@@ -11636,7 +11636,7 @@ const crashFindings = ({ history, change, rollBack }, plan, observed) => {
 };
 const crashRemedy = (member, rollBack, plan, observed) => {
 	const next = (0,_cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .crashAdvice */ .M1)(member, rollBack);
-	if (!isMemberDown(observed))
+	if (!isAnyStatusMissing(observed))
 		return (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(plan.stages, 'join', 'remove').length === 0
 			? { next, advice: _cluster_roll_history_js__WEBPACK_IMPORTED_MODULE_0__/* .ACCEPT_CRASH */ .nR }
 			: {
@@ -15278,4 +15278,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0dcba3d4764fc5a934004758188f40ce045a18020c1f8c938d6320d00f529023') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1239,7 +1239,7 @@ const awaitAndDescribeRevert = async (work, { member, version }) => {
 		closely: [member],
 		onCancel: 'shorten',
 	});
-	await driver.audit(member, 'reverted').catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
+	await driver.audit(member, roll_history/* ROLLED_BACK_ENTRY */.Wq).catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
 	if (!verdict.ok) {
 		const { reason, final } = verdict;
 		const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason;
@@ -1415,7 +1415,7 @@ const recordCertificateRevert = async (work, member) => {
 	const { driver } = work;
 	work.revertedLeftovers.push(member);
 	driver.say(`${member}: the new certificate was rolled back because it is unknown whether the other members accept it`);
-	await driver.audit(member, 'reverted').catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
+	await driver.audit(member, roll_history/* ROLLED_BACK_ENTRY */.Wq).catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
 };
 
 ;// CONCATENATED MODULE: ./src/engine/regression-gate.ts
@@ -2980,6 +2980,7 @@ const timeoutFailure = ({ member, site }, names, timeoutMs) => new src_failure/*
 
 
 
+
 const startNewCluster = async (items, context) => {
 	const { desired, say, signal } = context;
 	const starting = (0,apply_context/* hostsOfItems */.hP)(context, items);
@@ -2988,7 +2989,7 @@ const startNewCluster = async (items, context) => {
 		const until = waits ? { listensOn: desired.etcd.peerPort } : undefined;
 		await (0,service/* enableAndStart */.xq)(host.site, until);
 		// The journal line is not awaited, because members may already be active.
-		void context.audit(host, `started as a member of a new cluster, etcd ${desired.release.version}`);
+		void context.audit(host, `${roll_history/* BOOTSTRAPPED_ENTRY */.xo} etcd ${desired.release.version}`);
 	};
 	const [first] = [...starting].sort(byPeerUrl);
 	const firstStart = first && start(first, starting.length > 1);
@@ -3424,6 +3425,7 @@ const noQuorumFailure = (context, hosts) => new src_failure/* Failure */.HR({
 
 
 
+
 const cancelRestore = async (items, context) => {
 	const hosts = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => {
 		const observed = (0,state_hosts/* hostOf */.w4)(context.observed, host.member);
@@ -3469,7 +3471,7 @@ const putOldClusterBack = async (context, hosts) => {
 	const inTurn = newStartQueue(context);
 	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => {
 		await inTurn(host.site, () => (0,restore/* putOldDataBack */.ag)(host.site, host.former, { keepsRecord: true }));
-		void context.audit(host, 'cancelled an unfinished restore');
+		void context.audit(host, roll_history/* RESTORE_CANCELLED_ENTRY */.go);
 	}), { signal });
 	await letOldMembersServe(context, hosts.filter(({ former }) => former.wasRunning));
 	for (const { member, site } of context.hosts) {
@@ -3765,6 +3767,7 @@ const judgeRenewed = (work, view, index) => {
 
 
 
+
 const members_RETRY_MS = 500;
 const retryRequest = async (work, member, { phase, what, state, ask }) => {
 	const { driver, policy, signal } = work;
@@ -3855,7 +3858,7 @@ const createJoinEngine = (settle, beforePromotion) => defineEngine(async (work) 
 		work.rolled.push(member);
 		const logDeferred = (error) => driver.say(`${member}: left to the next run: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 		await settle(member).catch(logDeferred);
-		await driver.audit(member, `joined the cluster as member ${id}`).catch(logDeferred);
+		await driver.audit(member, `${roll_history/* JOINED_ENTRY */.lP} as member ${id}`).catch(logDeferred);
 	}));
 	return successResult(work);
 });
@@ -5392,6 +5395,7 @@ var state_database = __webpack_require__(20460);
 
 
 
+
 const ALREADY_COMPACTED = /required revision has been compacted/;
 const compactHistory = async (items, context) => {
 	const newest = (0,state_database/* newestReportedRevision */.d)(context.observed);
@@ -5445,7 +5449,7 @@ const disarmNoSpaceAlarm = async (items, context) => {
 	const answer = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(host.site, (0,api_etcdctl/* alarmDisarm */.cT)(access)), () => undefined);
 	if (!answer.ok)
 		throw disarmFailure({ where: host.member.name, why: answer.reason, ...src_failure/* RESUME */.IY });
-	await Promise.all(hosts.map((each) => context.audit(each, 'alarm NOSPACE disarmed')));
+	await Promise.all(hosts.map((each) => context.audit(each, roll_history/* ALARM_DISARMED_ENTRY */.DY)));
 	await (0,commit_probe/* measureCommitLatency */.C)({
 		endpoint: host.member.clientUrl,
 		name: host.member.name,
@@ -6638,7 +6642,7 @@ const rebuildFromOneMember = async (items, context) => {
 			await (0,service/* restartService */.PE)(host.site);
 			await waitUntilActive({ ...context, hosts: [host] }, () => undefined);
 		}
-		await context.audit(host, `made the only member of its cluster (--force-new-cluster), as member ${item.id}`);
+		await context.audit(host, `${roll_history/* ONLY_MEMBER_ENTRY */.Rq} (--force-new-cluster), as member ${item.id}`);
 		notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`);
 	}
 };
@@ -6821,6 +6825,7 @@ const settleMove = async (site, limits, roots = roll/* ROOTS */.GH) => {
 
 
 
+
 const relocate = async (items, context) => {
 	const { cleanupSites, runEngine } = context;
 	const relocating = (0,apply_context/* itemsWithHosts */._n)(context, items);
@@ -6864,7 +6869,7 @@ const relocateMemberData = async (context, host, moves) => {
 	for (const path of originals ?? [])
 		say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`);
 	const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ');
-	await context.audit(host, moved === '' ? 'started where its data had been moved' : `data moved: ${moved}`);
+	await context.audit(host, moved === '' ? roll_history/* STARTED_AFTER_MOVE_ENTRY */.m7 : `${roll_history/* DATA_MOVED_ENTRY */.C9} ${moved}`);
 };
 const settleLeftovers = async (items, context) => {
 	const { observed, say, live } = context;
@@ -6950,7 +6955,7 @@ const restartAsItIs = (hosts) => async (work, { member, sick }, before) => {
 	await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid);
 	work.rolled.push(member);
 	await driver
-		.audit(member, isReboot ? 'rebooted, and healthy again' : roll_history/* RESTARTED_ENTRY */.W3)
+		.audit(member, isReboot ? roll_history/* REBOOTED_ENTRY */.sI : roll_history/* RESTARTED_ENTRY */.W3)
 		.catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
 const requireHealthyAgain = async (work, member, notPid) => {
@@ -7924,6 +7929,7 @@ const requireSnapshotData = async (start, first) => {
 
 
 
+
 const restoreSourceOf = (context) => {
 	const { source } = context.restore;
 	if (source === undefined)
@@ -8090,7 +8096,7 @@ const startRestoredMembers = async (items, context) => {
 				? 'start'
 				: 'enable';
 		await inTurn(host.site, () => (0,restore/* openRestored */.xx)(host.site, opened, how));
-		void context.audit(host, `restored ${record.snapshot.name} as cluster ${record.clusterId}`);
+		void context.audit(host, `${roll_history/* RESTORED_ENTRY */.AZ} ${record.snapshot.name} as cluster ${record.clusterId}`);
 	});
 	// There is no verdict if members are missing, and the others may then lack a quorum.
 	if ((0,stage/* membersIn */.Jp)(context.plan.stages, 'verify').length > 0)
@@ -13175,4 +13181,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0dcba3d4764fc5a934004758188f40ce045a18020c1f8c938d6320d00f529023') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1183,14 +1183,22 @@ const USUAL_PEER_PORT = 2380;
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   AZ: function() { return /* binding */ RESTORED_ENTRY; },
 /* harmony export */   BH: function() { return /* binding */ JOINS_ROLLOUT_ENTRY; },
+/* harmony export */   C9: function() { return /* binding */ DATA_MOVED_ENTRY; },
+/* harmony export */   DY: function() { return /* binding */ ALARM_DISARMED_ENTRY; },
+/* harmony export */   HW: function() { return /* binding */ ENTRIES_AFTER_STOP; },
 /* harmony export */   M1: function() { return /* binding */ crashAdvice; },
 /* harmony export */   RJ: function() { return /* binding */ rollBackVersion; },
+/* harmony export */   Rq: function() { return /* binding */ ONLY_MEMBER_ENTRY; },
 /* harmony export */   W3: function() { return /* binding */ RESTARTED_ENTRY; },
+/* harmony export */   Wq: function() { return /* binding */ ROLLED_BACK_ENTRY; },
 /* harmony export */   b3: function() { return /* binding */ rolledEntry; },
+/* harmony export */   go: function() { return /* binding */ RESTORE_CANCELLED_ENTRY; },
 /* harmony export */   i_: function() { return /* binding */ ROLL_BACK_SETTINGS; },
 /* harmony export */   kX: function() { return /* binding */ SETTINGS_ENDED_ENTRY; },
 /* harmony export */   lP: function() { return /* binding */ JOINED_ENTRY; },
+/* harmony export */   m7: function() { return /* binding */ STARTED_AFTER_MOVE_ENTRY; },
 /* harmony export */   nR: function() { return /* binding */ ACCEPT_CRASH; },
+/* harmony export */   sI: function() { return /* binding */ REBOOTED_ENTRY; },
 /* harmony export */   sh: function() { return /* binding */ ROLLED_ENTRY; },
 /* harmony export */   xN: function() { return /* binding */ describeCrashes; },
 /* harmony export */   xo: function() { return /* binding */ BOOTSTRAPPED_ENTRY; }
@@ -1206,8 +1214,27 @@ const RESTARTED_ENTRY = 'restarted, and healthy again';
 const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,';
 const JOINED_ENTRY = 'joined the cluster';
 const RESTORED_ENTRY = 'restored';
+const REBOOTED_ENTRY = 'rebooted, and healthy again';
+const DATA_MOVED_ENTRY = 'data moved:';
+const STARTED_AFTER_MOVE_ENTRY = 'started where its data had been moved';
+const RESTORE_CANCELLED_ENTRY = 'cancelled an unfinished restore';
+const ONLY_MEMBER_ENTRY = 'made the only member of its cluster';
+const ROLLED_BACK_ENTRY = 'reverted';
+const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed';
 const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout';
 const SETTINGS_ENDED_ENTRY = 'staged settings ended';
+const ENTRIES_AFTER_STOP = [
+	ROLLED_ENTRY,
+	RESTARTED_ENTRY,
+	BOOTSTRAPPED_ENTRY,
+	JOINED_ENTRY,
+	RESTORED_ENTRY,
+	REBOOTED_ENTRY,
+	DATA_MOVED_ENTRY,
+	STARTED_AFTER_MOVE_ENTRY,
+	RESTORE_CANCELLED_ENTRY,
+	ONLY_MEMBER_ENTRY,
+];
 const rolledEntry = (version, changes) => `${ROLLED_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`;
 const ACCEPT_CRASH = { ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('restart'), isFirst: true };
 const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values';
@@ -35366,18 +35393,6 @@ const parseMemberJournal = (output, serviceName) => {
 	});
 };
 const isTime = (ms) => !Number.isNaN(new Date(ms).getTime());
-const AFTER_STOP = [
-	roll_history/* ROLLED_ENTRY */.sh,
-	roll_history/* RESTARTED_ENTRY */.W3,
-	roll_history/* BOOTSTRAPPED_ENTRY */.xo,
-	roll_history/* JOINED_ENTRY */.lP,
-	roll_history/* RESTORED_ENTRY */.AZ,
-	'rebooted,',
-	'data moved',
-	'started where its data had been moved',
-	'cancelled an unfinished restore',
-	'made the only member',
-];
 const QUEUED_RESTART_MS = 5000;
 const ownEvents = (message, at, serviceName) => {
 	if (message.startsWith(`the change of ${serviceName} was not confirmed`))
@@ -35385,11 +35400,11 @@ const ownEvents = (message, at, serviceName) => {
 	const { what = '', service = serviceName } = (0,host_service/* parseAuditLine */.bd)(message) ?? {};
 	if (service !== serviceName)
 		return [];
-	if (what === 'reverted')
+	if (what === roll_history/* ROLLED_BACK_ENTRY */.Wq)
 		return [{ type: 'rolled-back', at }];
-	if (what === 'alarm NOSPACE disarmed')
+	if (what === roll_history/* ALARM_DISARMED_ENTRY */.DY)
 		return [{ type: 'disarmed', at, alarm: 'NOSPACE' }];
-	return AFTER_STOP.some((prefix) => what.startsWith(prefix)) ? [{ type: 'changed', at }] : [];
+	return roll_history/* ENTRIES_AFTER_STOP */.HW.some((prefix) => what.startsWith(prefix)) ? [{ type: 'changed', at }] : [];
 };
 const LOG_PREFIX = /^(?:\{"level":.*?"msg":"|\d{4}-\S+\s+[a-z]+\s+(?:raft\s+)?\S+\.go:\d+\s+|raft\S+ \S+ INFO: |\d{4}-\S+ \S+ [A-Z] \| \S+: )/;
 const LOGGED_EVENTS = [
@@ -42189,4 +42204,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '0dcba3d4764fc5a934004758188f40ce045a18020c1f8c938d6320d00f529023') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
