@@ -3,7 +3,7 @@ import prettier from 'eslint-config-prettier'
 import regexp from 'eslint-plugin-regexp'
 import tseslint from 'typescript-eslint'
 
-/** The modules of src/ that each module may import from, besides itself, `advised-command.ts`, `failure.ts`, `text.ts` and `time/` (see docs/develop/architecture.md). */
+/** The modules of src/ that each module may import from, besides itself, `advised-command.ts`, `failure.ts`, `message.ts`, `text.ts` and `time/` (see docs/develop/architecture.md). */
 const MODULES = {
   time: [],
   cluster: [],

@@ -1,5 +1,6 @@
 import type { VerifyingContext } from '../../src/apply/context.js'
 import type { Site } from '../../src/host/site.js'
+import { renderMessage } from '../../src/message.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Command } from '../../src/ssh/port.js'
@@ -56,7 +57,7 @@ export const hostsThat = (
     say: (line) => void said.push(line),
     debug: () => undefined,
     notice: (text) => void said.push(text),
-    warn: (text) => void said.push(`warning: ${text}`),
+    warn: (message) => void said.push(`warning: ${renderMessage(message)}`),
     audit: ({ member }, what) => Promise.resolve(void ran.push(`${member.name}: audit: ${what}`)),
     live: { set: () => undefined, clear: () => undefined },
     part: (_, work) => work(),

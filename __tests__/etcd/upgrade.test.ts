@@ -112,6 +112,7 @@ describe('the upgrade check', () => {
     const facts = { v2: [v2('m1', 'none'), v2('m2', 'found', reason)] }
     expect(judge(['3.5.33', '3.5.33'], '3.6.14', { facts })).toEqual({
       ok: false,
+      setsFlags: reason.includes('WAL') ? undefined : ['enable-v2'],
       reason: expect.stringMatching(
         new RegExp(`^m2 holds data of the v2 API, on which etcd 3.6 does not start \\(${reason}\\)$`),
       ),

@@ -1,9 +1,12 @@
+import { renderMessage } from '../../src/message.js'
 import {
   type BlockedPlan,
   type Finding,
   subjectName,
   type Plan,
   type ReadyPlan,
+  type RunStep,
+  type StepPlan,
 } from '../../src/plan/plan.js'
 import type { Restarted, Stage, StageKind } from '../../src/plan/stage.js'
 
@@ -37,10 +40,10 @@ export const shortly = ({ kind, member, parts }: Act): string =>
 
 export const stagesOf = (plan: Plan): readonly Stage[] => (plan.kind === 'ready' ? plan.stages : [])
 
-/** A finding whose subject is reduced to one name. */
-export type ReportSummary = Omit<Finding, 'about'> & { readonly member: string }
+/** A finding as the report has it, with its subject reduced to one name. */
+export type ReportSummary = Omit<Finding, 'about' | 'setsFlags'> & { readonly member: string }
 
-export const told = ({ about, ...finding }: Finding): ReportSummary => ({
+export const told = ({ about, setsFlags, ...finding }: Finding): ReportSummary => ({
   member: subjectName(about),
   ...finding,
 })
@@ -48,11 +51,29 @@ export const told = ({ about, ...finding }: Finding): ReportSummary => ({
 export const findingsOf = (plan: Plan): readonly ReportSummary[] =>
   plan.kind === 'blocked' ? plan.findings.map(told) : []
 
-/** Returns the plan, and throws if it is blocked. */
-export const readyOf = (plan: Plan): ReadyPlan => {
+/** Returns the plan with its notes and warnings as text, and throws if it is blocked. */
+export const readyOf = (
+  plan: Plan,
+): Rendered<Omit<ReadyPlan, 'steps'>> & { readonly steps?: readonly Rendered<RunStep>[] } => {
   if (plan.kind === 'blocked') throw new Error(`it is blocked: ${JSON.stringify(plan)}`)
-  return plan
+  const { steps, ...first } = plan
+  return { ...withRenderedMessages(first), ...(steps && { steps: steps.map(withRenderedMessages) }) }
 }
+
+type MessageLists = Pick<StepPlan<Stage, string>, 'clientEffects' | 'notes' | 'warnings'>
+type Rendered<S> = Omit<S, keyof MessageLists> & MessageLists
+
+const withRenderedMessages = <S extends StepPlan>({
+  clientEffects,
+  notes,
+  warnings,
+  ...step
+}: S): Rendered<S> => ({
+  ...step,
+  ...(clientEffects && { clientEffects: clientEffects.map(renderMessage) }),
+  ...(notes && { notes: notes.map(renderMessage) }),
+  ...(warnings && { warnings: warnings.map(renderMessage) }),
+})
 
 /** Returns the plan, and throws unless it is blocked. */
 export const blockedOf = (plan: Plan): BlockedPlan => {

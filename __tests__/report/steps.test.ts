@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { ofMember, withClause } from '../../src/cluster/member-sentence.js'
+import { ofMember } from '../../src/message.js'
 import { mergeFileChanges, mergeSentences } from '../../src/report/steps.js'
 
 describe('merging the log messages of several members', () => {
@@ -20,9 +20,9 @@ describe('merging the log messages of several members', () => {
     expect(mergeSentences(sentences)).toEqual(sentences)
   })
 
-  it('still merges identical messages after advice was appended to them', () => {
-    const sentences = ['a', 'b'].map((name) => withClause(ofMember(name, 'is slow'), 'check its disk'))
-    expect(mergeSentences(sentences)).toEqual(['a, b: is slow; check its disk'])
+  it('merges identical messages that advise setting a flag', () => {
+    const messages = ['a', 'b'].map((name) => ofMember(name, { text: 'is slow; set --x', setsFlags: ['x'] }))
+    expect(mergeSentences(messages)).toEqual(['a, b: is slow; set --x'])
   })
 })
 

@@ -3,6 +3,7 @@ import type { Canary } from '../../src/apply/canary.js'
 import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
 import { withChecksLeftOut } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
+import { type Message, renderMessage } from '../../src/message.js'
 import { rollListener } from '../../src/run/context/context.js'
 import type { Run } from '../../src/run/run.js'
 import { memberOf, viewOf } from '../engine/views.fixture.js'
@@ -45,7 +46,7 @@ describe('progress reporting during a rolling change', () => {
     const warnings: string[] = []
     const run = {
       progress: {},
-      ci: { warning: (text: string) => void warnings.push(text) },
+      ci: { warning: (message: Message) => void warnings.push(renderMessage(message)) },
     } as unknown as Run
     rollListener(run, undefined, { members: [] }).listener.leftOut?.('no comparison')
     const verdict = withChecksLeftOut({ healthy: true } as HealthVerdict, run.progress.leftOut)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { RECOMMENDED } from '../../src/etcd/releases/release.js'
+import { type Message, renderMessage } from '../../src/message.js'
 import { planKind } from '../../src/plan/plan-kind.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { bootstrapMarker } from '../../src/plan/state/bootstrap-marker.js'
@@ -27,7 +28,7 @@ const runOf = (change: Partial<Desired> = {}) => {
     ci: {
       info: (line: string) => void lines.push(line),
       notice: () => {},
-      warning: (line: string) => void warnings.push(line),
+      warning: (message: Message) => void warnings.push(renderMessage(message)),
     },
     inputs: { desired },
     given: desired,

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { githubCi } from '../../src/ci/github.js'
+import { type Message, renderMessage } from '../../src/message.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { cleanUpAfterMainStep, removeStaleRunnerFiles } from '../../src/run/ending/clean-up.js'
 import { publishOutcome } from '../../src/run/ending/finish.js'
@@ -58,7 +59,7 @@ describe('cleanup of temporary files on the runner', () => {
   let warned: string[]
   const ci = {
     info: (line: string) => void said.push(line),
-    warning: (line: string) => void warned.push(line),
+    warning: (message: Message) => void warned.push(renderMessage(message)),
   }
   const place = () => ({ cacheDir: join(folder, 'cache'), tempDir: join(folder, 'temp') })
 

@@ -1,4 +1,5 @@
 import type { Ci } from '../../src/ci/port.js'
+import { renderMessage } from '../../src/message.js'
 import { type NewRun, newRun, type Run } from '../../src/run/run.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
 
@@ -6,7 +7,7 @@ import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
 export const healthRun = (texts: Texts, onLine: (line: string) => void = () => {}): Run => {
   const ci: Partial<Ci> = {
     info: onLine,
-    warning: onLine,
+    warning: (message) => onLine(renderMessage(message)),
     progress: () => {},
     debug: () => {},
     state: () => {},

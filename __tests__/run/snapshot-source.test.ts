@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { Encrypter, generateHybridIdentity, generateIdentity, identityToRecipient } from 'age-encryption'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
+import { renderMessage } from '../../src/message.js'
 import { prepareSource, type SourceContext } from '../../src/run/restore/source.js'
 import { newRun, type NewRun, type Run } from '../../src/run/run.js'
 import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture.js'
@@ -46,7 +47,7 @@ const prepare = (from: string, more: Texts = {}) => {
   const ci: Partial<Ci> = {
     info: log,
     notice: log,
-    warning: log,
+    warning: (message) => log(renderMessage(message)),
     progress: log,
     debug: () => {},
     state: () => {},

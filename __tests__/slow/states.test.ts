@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { renderMessage } from '../../src/message.js'
 import { type StepPlan, stepsIn } from '../../src/plan/plan.js'
 import type { StageKind } from '../../src/plan/stage.js'
 import { workFingerprint } from '../../src/plan/steps/digest.js'
@@ -48,7 +49,7 @@ describe('the plans for every host state and every pair of host states', () => {
       const { plans, blocked } = answerTo(states)
       const [first] = plans
       if (first?.openEnd?.includes('refused'))
-        expect(blocked, `${states.join(', ')}: ${first.warnings?.join()}`).toBeDefined()
+        expect(blocked, `${states.join(', ')}: ${first.warnings?.map(renderMessage).join()}`).toBeDefined()
       if (first === undefined || first.openEnd !== undefined) continue
       expect(workOf(stepsIn(first)), states.join(', ')).toEqual(workOf(plans))
       expect(blocked, states.join(', ')).toBeUndefined()

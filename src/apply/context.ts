@@ -7,6 +7,7 @@ import type { RollRules } from '../engine/work.js'
 import { Failure, errorSentence } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { Seal } from '../host/snapshot.js'
+import type { Message } from '../message.js'
 import type { NewPair } from '../plan/member-setup.js'
 import type { PlannedUnit, ReadyPlan } from '../plan/plan.js'
 import type { Item, Stage } from '../plan/stage.js'
@@ -83,7 +84,7 @@ export interface StageContext {
   /** Adds a notice to the job's annotations. */
   readonly notice: (text: string) => void
   /** Adds a warning to the job's annotations. */
-  readonly warn: (text: string) => void
+  readonly warn: (message: Message) => void
   /** Records a change in the host's journal. Never rejects, because the change is already done. */
   readonly audit: (host: MemberAtSite, what: string) => Promise<void>
   /** The progress line. */

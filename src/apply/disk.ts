@@ -1,7 +1,7 @@
-import { ofMember } from '../cluster/member-sentence.js'
 import type { Answer } from '../cluster/status/answers.js'
 import { Failure, errorClause } from '../failure.js'
 import { measureSyncTimes } from '../host/data.js'
+import { ofMember } from '../message.js'
 import { type Percentiles, percentilesOf } from '../observe/health/percentiles.js'
 import type { ApplyContext, HostContext } from './context.js'
 

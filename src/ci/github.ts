@@ -1,4 +1,5 @@
 import * as core from '@actions/core'
+import { renderMessage } from '../message.js'
 import { inert, visible } from '../text.js'
 import { throttleLines } from './log.js'
 import type { Ci, StateName } from './port.js'
@@ -31,7 +32,7 @@ export const githubCi = (redact: (text: string) => string): Ci => {
       if (core.isDebug()) core.debug(sanitize(text))
     },
     notice: annotation(core.notice),
-    warning: annotation(core.warning),
+    warning: (message) => annotation(core.warning)(renderMessage(message)),
     mask: (secret) => core.setSecret(secret),
     output: (name, value) => core.setOutput(name, visible(value)),
     state: (name, value) => {

@@ -1,3 +1,4 @@
+import { renderMessage } from '../message.js'
 import { inert, type StyledText } from '../text.js'
 import type { Wrapper } from '../wrap.js'
 import type { ErrorLog } from './port.js'
@@ -79,7 +80,8 @@ export const plainLog = ({
       if (debugging) info(`debug: ${line}`)
     },
     notice: (message) => info(`note: ${message}`),
-    warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
+    warning: (message) =>
+      printError(style.warning(wrapError(sanitize(`Warning: ${renderMessage(message)}`)))),
     error: (text) => {
       const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError)
       printError([style.error(title), ...details].join('\n'))

@@ -1,4 +1,5 @@
 import { isatty } from 'node:tty'
+import type { Message } from '../message.js'
 import type { StyledText } from '../text.js'
 
 /**
@@ -39,7 +40,7 @@ export interface Log {
   /** Highlights a decision that is worth knowing and is not a problem. */
   notice(message: string): void
   /** Shows a warning. The job continues. */
-  warning(message: string): void
+  readonly warning: (message: Message) => void
 }
 
 /** A log that can also print the final error of a run. */

@@ -1,5 +1,3 @@
-import { settingFlags } from './member-sentence.js'
-
 const MIN_MS = 60_000
 
 /** Returns a time limit in milliseconds for processing `bytes` at `slowest` bytes a second, plus a minute. */
@@ -21,10 +19,10 @@ export const isNearQuota = (dbSize: number, quota: number): boolean =>
   quota > 0 && dbSize >= MAX_QUOTA_SHARE * quota
 
 /** What helps a database that is near its quota. The steps depend on what fills it. */
-export const NEAR_QUOTA_ADVICE = settingFlags(
-  ['quota-backend-bytes'],
-  'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args',
-)
+export const NEAR_QUOTA_ADVICE = {
+  next: 'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args',
+  setsFlags: ['quota-backend-bytes'],
+}
 
 /** The unused share of a database from which on its space matters for the quota. */
 export const ANY_GAIN_SHARE = 0.1

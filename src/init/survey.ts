@@ -9,6 +9,7 @@ import { readFacts } from '../host/facts.js'
 import { parseVersionInput } from '../inputs/parse-release.js'
 import type { Inputs } from '../inputs/read.js'
 import { defaultOf, type InputName } from '../inputs/table.js'
+import { renderMessage } from '../message.js'
 import { createCa } from '../pki/new-ca.js'
 import { blockedFailure } from '../plan/blocked.js'
 import { makePlan } from '../plan/make-plan.js'
@@ -87,7 +88,8 @@ export const surveyHosts = async (
   }
   const { inputs, desired, plan, warnings, clusterId } = result
   if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
-  for (const warning of new Set([...warnings, ...(plan.warnings ?? [])])) dialog.print(`Warning: ${warning}`)
+  for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(renderMessage)]))
+    dialog.print(`Warning: ${warning}`)
   return {
     isNewCluster: !found.isRunning,
     inputs: { 'expect-cluster-id': clusterId, ...(!found.isRunning && { version: RECOMMENDED }), ...inputs },
@@ -99,7 +101,7 @@ export const surveyHosts = async (
 /** Finds and observes the members as `plan` and `deploy` do. */
 const observeAsDeploy = (inputs: Inputs, sessions: readonly HostSession[], { dialog }: InitEnvironment) =>
   newMemberFinder(
-    { inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } },
+    { inputs, ci: { warning: (message) => dialog.print(`Warning: ${renderMessage(message)}`) } },
     withEtcdLogin(sessions, inputs),
   )()
 

@@ -1,4 +1,3 @@
-import { keepingFlags, ofMember } from '../cluster/member-sentence.js'
 import type { Observed } from '../cluster/observed.js'
 import { type Operation, operationWord } from '../cluster/operations.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
@@ -11,6 +10,7 @@ import {
   FIX_LISTED_PROBLEMS,
   type Problem,
 } from '../failure.js'
+import { type Message, renderMessage } from '../message.js'
 import { remedyOf } from './finding-kind.js'
 import {
   type ReadyPlan,
@@ -105,8 +105,13 @@ const differenceAsProblem = (difference: Difference): readonly [string, Problem]
   { where: difference.member, what: `${aspectTitle(difference.aspect)}: ${difference.detail}` },
 ]
 
-export const describeFinding = ({ about, problem, next }: Finding): string =>
-  ofMember(subjectName(about), keepingFlags`${problem} (${next})`)
+export const findingAsMessage = ({ about, problem, next, setsFlags }: Finding): Message => ({
+  subject: subjectName(about),
+  text: `${problem} (${next})`,
+  setsFlags,
+})
+
+export const describeFinding = (finding: Finding): string => renderMessage(findingAsMessage(finding))
 
 export const findingsAsProblems = (findings: readonly Finding[]): ReadonlyMap<string, Problem> =>
   new Map(

@@ -3,6 +3,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
 import type { MendsLinks } from '../cluster/status/peer-links.js'
+import type { Message } from '../message.js'
 import type { HostFinding } from './findings.js'
 import type { PlannedUnit, Finding } from './plan.js'
 import type { Restarted } from './stage.js'
@@ -36,9 +37,9 @@ export interface MemberChange {
   readonly override?: Pick<PlannedUnit, 'config' | 'flags'>
   /** True if the unit on the host differs from `unit`. */
   readonly rewritten: boolean
-  readonly notes: readonly string[]
+  readonly notes: readonly Message[]
   /** Problems that its next restart would run into, if this run does not restart it. */
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Message[]
 }
 
 /** A member in `hosts` that must be added to the cluster. */

@@ -3,7 +3,6 @@
  * and plan again until nothing is left. A forecast never blocks a repair.
  */
 import { type Desired, lastFlag, stayingAndLeavingMembers } from '../cluster/desired.js'
-import { keepingFlags } from '../cluster/member-sentence.js'
 import type { ClusterObserved, Observed } from '../cluster/observed.js'
 import type { TargetState, Target } from '../cluster/target.js'
 import { SNAPSHOT_COUNT } from '../etcd/releases/upgrade-flags.js'
@@ -182,9 +181,10 @@ const withExpectedRefusal = (plan: ReadyPlan, { summary, findings }: BlockedPlan
   openEnd: `the next step will probably be refused (${summary})`,
   warnings: [
     ...(plan.warnings ?? []),
-    ...findings.map(
-      (finding) => keepingFlags`the run will probably stop after the repair: ${describeFinding(finding)}`,
-    ),
+    ...findings.map((finding) => ({
+      text: `the run will probably stop after the repair: ${describeFinding(finding)}`,
+      setsFlags: finding.setsFlags,
+    })),
   ],
 })
 

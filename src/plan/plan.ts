@@ -4,6 +4,7 @@ import { clusterNamed } from '../cluster/observed.js'
 import type { MemberListed } from '../cluster/status/answers.js'
 import type { CaStep } from '../cluster/target.js'
 import type { AdvisedRun } from '../failure.js'
+import type { Message } from '../message.js'
 import type { KindWithoutRun, KindWithRun } from './finding-kind.js'
 import type { MemberSetup } from './member-setup.js'
 import { type Stage, membersIn, membersInNewLayout } from './stage.js'
@@ -27,9 +28,11 @@ export interface Remedy {
   readonly next: string
   /** The run that `next` asks for, if the remedy is a run with other inputs. */
   readonly advice?: AdvisedRun
+  /** The flags that `next` advises to set; absent if it does not advise setting `etcd-args`. */
+  readonly setsFlags?: readonly string[] | undefined
 }
 
-export type RunRemedy = Required<Remedy>
+export type RunRemedy = Remedy & { readonly advice: AdvisedRun }
 
 /** A finding without its kind and subject. */
 export interface FindingFacts extends Remedy {
@@ -118,7 +121,7 @@ export interface ReadyPlan extends StepPlan {
 }
 
 /** One step of a run, with the main facts of its target. */
-export interface RunStep<S = Stage> extends StepPlan<S> {
+export interface RunStep extends StepPlan {
   /** X.Y.Z that the step installs or keeps; empty if the step is not concerned with the release. */
   readonly version: string
   /** `NAME=PEER-URL` of each member of its target. */
@@ -126,7 +129,7 @@ export interface RunStep<S = Stage> extends StepPlan<S> {
 }
 
 /** The work between two observations of the hosts. */
-export interface StepPlan<S = Stage> {
+export interface StepPlan<S = Stage, M = Message> {
   /** The stages in the order in which they are carried out; empty if nothing changes. */
   readonly stages: readonly S[]
   /** One line for people: "bootstrap 3 members with etcd 3.6.14". */
@@ -148,11 +151,11 @@ export interface StepPlan<S = Stage> {
   /** The part of this step in a change of the CA; absent if there is none. */
   readonly caStep?: CaStep | undefined
   /** What clients will notice, one sentence each. It is not part of the digest. */
-  readonly clientEffects?: readonly string[]
+  readonly clientEffects?: readonly M[]
   /** Facts worth knowing before the step is carried out. */
-  readonly notes?: readonly string[]
+  readonly notes?: readonly M[]
   /** Problems that should be fixed, but do not stop the step. */
-  readonly warnings?: readonly string[]
+  readonly warnings?: readonly M[]
 }
 
 /** A plan as it may be printed. It lacks the full texts of units, which contain the cluster token. */

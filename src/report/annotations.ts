@@ -1,4 +1,5 @@
 import { shell } from '../advised-command.js'
+import { type Message, renderMessage } from '../message.js'
 import { inert } from '../text.js'
 
 /** The number of annotations that GitHub shows per level and step (its docs: "workflow commands"). */
@@ -7,10 +8,10 @@ const MAX_SHOWN = 10
 /** Annotations of one level, never more than are shown. */
 export interface Annotations {
   /** Shows a message now, or holds it back near the limit. Ignores duplicates. */
-  add(message: string): void
+  add(message: Message): void
   /** Shows the messages that were held back as one annotation. */
   end(): void
-  readonly all: readonly string[]
+  readonly all: readonly Message[]
 }
 
 /**
@@ -21,17 +22,20 @@ export const limitedAnnotations = (
   show: (message: string) => void,
   limit: number = MAX_SHOWN,
 ): Annotations => {
-  const all: string[] = []
+  const all: Message[] = []
+  const texts: string[] = []
   let ended = 0
   return {
     all,
     add: (message) => {
-      if (all.includes(message)) return
+      const text = renderMessage(message)
+      if (texts.includes(text)) return
       all.push(message)
-      if (all.length < limit) show(message)
+      texts.push(text)
+      if (all.length < limit) show(text)
     },
     end: () => {
-      const rest = all.slice(Math.max(limit - 1, ended))
+      const rest = texts.slice(Math.max(limit - 1, ended))
       ended = all.length
       if (rest.length === 1) show(rest[0]!)
       if (rest.length > 1) show(`${rest.length} more:\n- ${rest.join('\n- ')}`)

@@ -2,6 +2,7 @@ import type { CaStep } from '../cluster/target.js'
 import { type ReportedFailure, failureText } from '../failure.js'
 import type { ClusterStatus } from '../health/status.js'
 import { problemTexts, type ReportedState, type RulesVerdict } from '../health/verdict.js'
+import { renderMessage } from '../message.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { type RemedyKind, remedyOf } from '../plan/finding-kind.js'
 import { planKind } from '../plan/plan-kind.js'
@@ -12,7 +13,7 @@ import {
   type Finding,
   type PlanKind,
   type ReadyPlan,
-  type RunStep,
+  type RunStep as PlannedStep,
   type ShownPlan,
   type StepPlan,
   subjectName,
@@ -26,7 +27,8 @@ import { statusAtAGlance } from './status-table.js'
 /**
  * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
  */
-export interface PlanDocument extends Omit<StepPlan, 'stages' | 'summary'>, Pick<ReadyPlan, 'openEnd'> {
+export interface PlanDocument
+  extends Omit<StepPlan<ReportedStage, string>, 'stages' | 'summary'>, Pick<ReadyPlan, 'openEnd'> {
   /**
    * `bootstrap`: a cluster is created, or its creation is finished. `roll`: an existing cluster is changed.
    * `none`: everything is as asked. `blocked`: the run is refused.
@@ -51,6 +53,9 @@ export interface PlanDocument extends Omit<StepPlan, 'stages' | 'summary'>, Pick
   /** Members that were to be restarted next. Only reports of earlier versions have it. */
   readonly restartsNext?: readonly string[]
 }
+
+/** One step of a run, with the main facts of its target. */
+export interface RunStep<S> extends StepPlan<S, string>, Pick<PlannedStep, 'version' | 'members'> {}
 
 /** A later step of the run, in short. */
 export interface LaterLeg {
@@ -101,18 +106,26 @@ const planDocument = (plan: ShownPlan): PlanDocument =>
         })),
       }
     : {
-        ...withReportedStages(plan),
+        ...reportedSteps(plan),
         ...continuationFields(plan),
         kind: KIND_IN_REPORT[planKind(plan)],
         differences: [],
         findings: [],
       }
 
-const withReportedStages = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
-  ...plan,
-  stages: plan.stages.map(asReported),
-  ...(steps && { steps: steps.map((step) => ({ ...step, stages: step.stages.map(asReported) })) }),
+const reportedSteps = ({ steps, ...plan }: Omit<ReadyPlan, 'units'>) => ({
+  ...reportedStep(plan),
+  ...(steps && { steps: steps.map(reportedStep) }),
 })
+
+const reportedStep = <S extends StepPlan>(step: S) =>
+  ({
+    ...step,
+    stages: step.stages.map(asReported),
+    ...(step.clientEffects && { clientEffects: step.clientEffects.map(renderMessage) }),
+    ...(step.notes && { notes: step.notes.map(renderMessage) }),
+    ...(step.warnings && { warnings: step.warnings.map(renderMessage) }),
+  }) as Omit<S, keyof StepPlan> & StepPlan<ReportedStage, string>
 
 /**
  * Returns `later`, `first` and `anew`, the fields of the JSON report (schema 3) that say how a run goes on
@@ -216,7 +229,7 @@ const allFields = (outcome: Outcome): ReportDocument => ({
   next: outcome.failure?.next ?? null,
   failed: outcome.failure ?? null,
   cancelled: outcome.cancelled ?? false,
-  warnings: outcome.warnings,
+  warnings: outcome.warnings.map(renderMessage),
   before: outcome.before ?? null,
   lastSeen: outcome.lastSeen ?? null,
   roll: outcome.roll ?? null,

@@ -10,6 +10,7 @@ import type { ReportedFailure } from '../failure.js'
 import type { ReportedFinding } from '../health/finding.js'
 import type { Readings } from '../health/status.js'
 import type { HealthVerdict } from '../health/verdict.js'
+import type { Message } from '../message.js'
 import type { ShownPlan } from '../plan/plan.js'
 import type { RecordedFacts } from '../plan/record.js'
 import type { Stage } from '../plan/stage.js'
@@ -170,7 +171,7 @@ export interface Outcome extends RunResults {
   readonly failure?: ReportedFailure | undefined
   /** The parts of the run, in order. */
   readonly timings: readonly Timing[]
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Message[]
   /** The start time in ISO 8601, UTC. */
   readonly startedAt: string
   /** Page of this run in the CI system. */

@@ -2,6 +2,7 @@
 import type { Desired } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { lowestVersion, minorOf } from '../cluster/version.js'
+import { renderMessage } from '../message.js'
 import { when } from '../plan/findings.js'
 import { allStages, stepsIn } from '../plan/plan.js'
 import { completedUpgrades, describeCompletedUpgrade } from '../plan/release/point-of-no-return.js'
@@ -44,9 +45,12 @@ export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
   stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
     const shown = [
       ...irreversibleChanges(plan),
-      ...steps.slice(0, index).flatMap((other) => other.notes ?? []),
+      ...steps
+        .slice(0, index)
+        .flatMap((other) => other.notes ?? [])
+        .map(renderMessage),
     ]
-    return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(note)) }
+    return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(renderMessage(note))) }
   })
 
 const answer = (about: string, clauses: readonly string[]): readonly Answer[] =>

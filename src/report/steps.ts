@@ -1,5 +1,5 @@
 import { groupBy } from '../cluster/group-by.js'
-import { ofMember, partsOf } from '../cluster/member-sentence.js'
+import { type Message, ofMember, partsOf, renderMessage } from '../message.js'
 import { aspectTitle } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
 import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '../plan/plan.js'
@@ -7,12 +7,15 @@ import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark, StageWords } from '../plan/stages/record.js'
 
-/** Merges the sentences from `ofMember` that share their text into one, and drops repeated sentences. */
-export const mergeSentences = (sentences: readonly string[]): readonly string[] =>
-  groupBy(sentences.map(partsOf), ({ member, text }) => `${member === undefined} ${text}`).map((group) => {
-    const [members, { text }] = [new Set(group.flatMap(({ member }) => member ?? [])), group[0]]
-    return members.size === 0 ? text : ofMember([...members].join(', '), text)
+/** Merges the messages that differ only in their subject, and drops repeated messages. */
+export const mergeMessages = (messages: readonly Message[]): readonly Message[] =>
+  groupBy(messages.map(partsOf), ({ subject, text }) => `${subject === undefined} ${text}`).map((group) => {
+    const [subjects, { text }] = [new Set(group.flatMap(({ subject }) => subject ?? [])), group[0]]
+    return subjects.size === 0 ? text : ofMember([...subjects].join(', '), text)
   })
+
+export const mergeSentences = (messages: readonly Message[]): readonly string[] =>
+  mergeMessages(messages).map(renderMessage)
 
 /**
  * Returns the members' names for a message, or "all 3 members" if they are all of several. `noun` replaces

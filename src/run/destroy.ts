@@ -1,12 +1,12 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
 import { carryOut } from '../apply/carry-out.js'
 import type { MemberToDestroy } from '../cluster/data/destroy.js'
-import { ofMember } from '../cluster/member-sentence.js'
 import { knownMembers } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { startSettings } from '../etcd/unit/found-start.js'
 import { isOurUnit } from '../etcd/unit/unit.js'
 import { inspectServiceAndData } from '../host/destroy.js'
+import { ofMember } from '../message.js'
 import { blocked } from '../plan/blocked.js'
 import {
   CANNOT_DESTROY,

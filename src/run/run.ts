@@ -6,6 +6,7 @@ import type { Attempt } from '../health/attempts.js'
 import { reportedVerdict } from '../health/verdict.js'
 import type { RunLock } from '../host/lock.js'
 import type { Inputs } from '../inputs/read.js'
+import type { Message } from '../message.js'
 import type { Stage } from '../plan/stage.js'
 import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
@@ -145,7 +146,7 @@ export interface RunEnd {
   readonly failure: unknown
   readonly cancelled: boolean
   /** All warnings of the run. */
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Message[]
   /** The input `operation` as it was given. */
   readonly operation: string
   /** The cluster's name in etcd-clusters.yml, if it came from there. */

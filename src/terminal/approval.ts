@@ -5,6 +5,7 @@ import { OPERATIONS } from '../cluster/operations.js'
 import { Failure } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
 import type { InputName } from '../inputs/table.js'
+import { renderMessage } from '../message.js'
 import { PLAN_NOT_APPROVED, describeStateBeforeStep } from '../plan/blocked.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
@@ -172,11 +173,14 @@ export const logWithoutRepeats = (
 ): Record<'first' | 'second', Ci> & { readonly shown: (line: string) => void } => {
   const printed: string[] = []
   const wrap = (isNew: (line: string) => boolean): Ci => {
-    const filtered = (verb: 'info' | 'notice' | 'warning') => (line: string) => {
+    const filtered = (verb: 'info' | 'notice') => (line: string) => {
       if (isNew(`${verb} ${line}`)) ci[verb](line)
     }
+    const warning: Ci['warning'] = (message) => {
+      if (isNew(`warning ${renderMessage(message)}`)) ci.warning(message)
+    }
     const group: Ci['group'] = (title, work) => (isNew(`group ${title}`) ? ci.group(title, work) : work())
-    return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning: filtered('warning') }
+    return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning }
   }
   return {
     shown: (line) => void printed.push(`info ${line}`),

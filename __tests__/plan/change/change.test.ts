@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { BEST_PATCH } from '../../../src/etcd/releases/upgrade-rules.js'
+import { renderMessage } from '../../../src/message.js'
 import { diffLines } from '../../../src/plan/differences/text-diff.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
@@ -61,7 +62,10 @@ describe('a deploy where one member differs from the inputs in one way', () => {
         // A certificate cannot be renewed while a member does not trust its CA. Other tests cover that.
         fc.pre(!first[0]!.startsWith('certificates') || !second[1]!.endsWith('ca'))
         const plan = planOf(changed({ 0: a, 2: b }))
-        fc.pre(plan.kind !== 'blocked' && !plan.notes?.some((note) => note.includes('stays in this run')))
+        fc.pre(
+          plan.kind !== 'blocked' &&
+            !plan.notes?.some((note) => renderMessage(note).includes('stays in this run')),
+        )
         // No certificate is replaced while a member is down. Other tests cover that too.
         fc.pre(
           !first[0]!.startsWith('certificates') ||

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { variableForFlag } from '../../../src/etcd/settings/environment.js'
+import { renderMessage } from '../../../src/message.js'
 import { environmentFindings, environmentRemarks } from '../../../src/plan/checks/environment.js'
 import { flagChanges, wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
@@ -174,11 +175,13 @@ describe('the check for an environment in which etcd would not start', () => {
 })
 
 describe('the environment variables of members', () => {
-  const said = (...hosts: readonly Pick<HostObserved, 'environment'>[]) =>
-    environmentRemarks(
+  const said = (...hosts: readonly Pick<HostObserved, 'environment'>[]) => {
+    const { notes, warnings } = environmentRemarks(
       w.desired,
       changed(Object.fromEntries(hosts.map((host, index) => [index, () => host]))),
     )
+    return { notes: notes.map(renderMessage), warnings: warnings.map(renderMessage) }
+  }
   const both = (text: string) => having(row('unit', text), row('process', text))
 
   it('cause a warning if they differ between members', () => {
@@ -214,13 +217,13 @@ describe('the environment variables of members', () => {
     const host = () => both(`GODEBUG=${text}`)
     const { warnings } = environmentRemarks(desired, changed({ 0: host, 1: host, 2: host }))
     expect(warnings).toHaveLength(warning === undefined ? 0 : 3)
-    if (warning) expect(warnings[0]).toMatch(warning)
+    if (warning) expect(renderMessage(warnings[0]!)).toMatch(warning)
   })
 
   it('are checked against the key type of the CA', () => {
     const host = () => both('GODEBUG=tlsauth=no256ecc')
     const { warnings } = environmentRemarks(w.desired, changed({ 0: host, 1: host, 2: host }))
-    expect(warnings.at(-1)).toMatch(
+    expect(renderMessage(warnings.at(-1)!)).toMatch(
       /^etcd-10.0.0.3: .* reject all certificates of a CA whose key is of type ecdsa-p256/,
     )
   })

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { DirectoryFact, MountFact } from '../../../src/cluster/facts/files.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
+import { renderMessage } from '../../../src/message.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
 import { storageNotes, type Work, type WorkOnHost } from '../../../src/plan/checks/space.js'
 import { mentioning } from '../findings.js'
@@ -198,7 +199,9 @@ describe("the plan's note about unsuitable storage", () => {
   ])('appears only for memory and network file systems: %s', (type, says) => {
     const host = w.runningHost(member!)
     const on = { ...host, dataDir: { ...host.dataDir, mount: mount({ type }) } }
-    expect(storageNotes(on, w.desired.layout)).toEqual(says.map((text) => expect.stringContaining(text)))
+    expect(storageNotes(on, w.desired.layout).map(renderMessage)).toEqual(
+      says.map((text) => expect.stringContaining(text)),
+    )
   })
 })
 

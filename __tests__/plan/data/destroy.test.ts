@@ -4,6 +4,7 @@ import type { DestroyAsked } from '../../../src/cluster/data/snapshots.js'
 import { serviceAndDirectoriesOf, planDestroy, etcdsSharingDataDir } from '../../../src/plan/data/destroy.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
+import { readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
@@ -158,7 +159,9 @@ describe('the plan of destroy', () => {
   })
 
   it('reports the required confirm value, and the units that want or require a member', () =>
-    expect(plan({}, { wantedBy: ['a.service'], dependents: ['b.service'] }, { confirm: '' })).toMatchObject({
+    expect(
+      readyOf(plan({}, { wantedBy: ['a.service'], dependents: ['b.service'] }, { confirm: '' })),
+    ).toMatchObject({
       needsConfirm: 'c1',
       warnings: [expect.stringContaining('a.service')],
       clientEffects: [expect.stringMatching(/b\.service .* not started again/)],

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type OldData, setAsideFolderIn, timeSetAside } from '../../../src/cluster/data/old-data.js'
 import type { EtcdCandidate } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { renderMessage } from '../../../src/message.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
 import { oldDataPlaces } from '../../../src/plan/data/old-data-paths.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'
@@ -74,9 +75,11 @@ describe('data preservation: remove-old-data', () => {
       'another service has used the directory',
       { oldData: { ...listing, found: [{ ...old, isShared: true }] } },
     ],
-  ])('warns and deletes nothing if %s', (_, change) =>
-    expect(plan(change)).toEqual({ removals: [], warnings: [expect.any(String)] }),
-  )
+  ])('warns and deletes nothing if %s', (_, change) => {
+    const { removals, warnings } = plan(change)
+    expect(removals).toEqual([])
+    expect(warnings.map(renderMessage)).toEqual([expect.any(String)])
+  })
 
   it('is suggested for a full disk that holds old data', () => {
     const [host, { layout }] = [seen.hosts[0]!, w.desired]

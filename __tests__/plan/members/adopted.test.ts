@@ -10,6 +10,7 @@ import { renamedForMember } from '../../../src/plan/members/model.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { authorityOf } from '../../pki/members.js'
+import { readyOf } from '../acts.js'
 import { expectWording, mentioning } from '../findings.js'
 import { type Build, world as withoutQuorum } from '../recovery/worlds.js'
 import * as w from '../world.js'
@@ -88,7 +89,6 @@ const plan = (observed: Observed, more: Partial<Desired> = {}): Plan =>
 const adding = (host: Build = w.bareHost, model = theirs()) =>
   worldOf(rows.slice(0, 2), model, theirs(), host)
 const listing = (host: Build) => worldOf(rows, theirs(), theirs(), host)
-const ready = (planned: Plan) => (planned.kind === 'ready' ? planned : expect.fail(JSON.stringify(planned)))
 const findings = (planned: Plan) => (planned.kind === 'blocked' ? planned.findings : [])
 const { issuerPem, ...withoutKey } = w.desired.certificates
 
@@ -151,7 +151,7 @@ describe('an adopted member that connects to a new member from another source ad
 
 describe('a blank host added to an adopted cluster', () => {
   it("gets a copy of an existing member's unit with its own values, in a single step", () => {
-    const { units, steps, openEnd } = ready(plan(adding()))
+    const { units, steps, openEnd } = readyOf(plan(adding()))
     const { files, pairs } = units[0]!.setup!.copy!
     expect([steps, openEnd]).toEqual([undefined, undefined])
     expect(files.map(({ path }) => path)).toEqual(['/lib/systemd/system/etcd.service'])
@@ -173,7 +173,7 @@ describe('a blank host added to an adopted cluster', () => {
   describe('under a host name', () => {
     const named = { ...third, address: 'db3', peerUrl: 'https://db3:2380', clientUrl: 'https://db3:2379' }
     const added = (...addressesOfName: string[]) => {
-      const { units, warnings = [] } = ready(
+      const { units, warnings = [] } = readyOf(
         plan(adding(w.but(w.bareHost, { addressesOfName })), { members: [...w.members.slice(0, 2), named] }),
       )
       const { flags, pairs } = units[0]!.setup!.copy!
@@ -199,7 +199,7 @@ describe('a blank host added to an adopted cluster', () => {
 })
 
 it('a lost adopted member is replaced using its existing unit, without a new release or certificate', () => {
-  const planned = ready(plan(listing(lost()), { certificates: withoutKey }))
+  const planned = readyOf(plan(listing(lost()), { certificates: withoutKey }))
   expect(toldBy(planned)).toEqual([
     'snapshot: 1',
     'take-out: 3',
@@ -215,7 +215,7 @@ it('a lost adopted member is replaced using its existing unit, without a new rel
 it("a membership change in an adopted cluster warns that the other tool's inventory is outdated", () => {
   const leaves = { members: w.members.slice(0, 2), leaving: [third] }
   const plans = [plan(adding()), plan(listing(w.bareHost)), plan(listing(theirs()), leaves)]
-  expect(plans.flatMap((planned) => ready(planned).warnings)).toMatchInlineSnapshot(`
+  expect(plans.flatMap((planned) => readyOf(planned).warnings)).toMatchInlineSnapshot(`
     [
       "the tool that set up this cluster does not know etcd-10.0.0.3 (https://10.0.0.3:2380): add it to that tool's inventory and to your clients' endpoints",
       "etcd-10.0.0.3 gets only etcd's own files: packages, scripts and client certificates of the tool that set up this cluster are missing there",
@@ -235,7 +235,7 @@ it.each<[Partial<Layout>, boolean]>([
       const host = theirs()(member)
       return { ...host, adopted: { ...host.adopted!, layout: { ...layoutFor(member), ...places } } }
     }
-    const warningsFor = (observed: Observed) => (ready(plan(observed)).warnings ?? []).join()
+    const warningsFor = (observed: Observed) => (readyOf(plan(observed)).warnings ?? []).join()
     expect(warningsFor(adding(w.bareHost, named)).includes("have that member's name in them")).toBe(isWarned)
     expect(warningsFor(worldOf(rows, named, theirs(), lost()))).not.toContain("that member's name")
   },
@@ -284,7 +284,7 @@ describe('an adopted member that has lost its data during a paused upgrade', () 
     const { cluster, ...observed } = listing(withBinary('3.5.33'))
     const statuses = cluster!.statuses!.map((status, at) => ({ ...status, isLeader: at === 0 }))
     const paused = { ...observed, cluster: { ...cluster!, statuses }, clusterVersion: '3.5.0' }
-    const { steps = [] } = ready(plan(paused, asking('3.5.33')))
+    const { steps = [] } = readyOf(plan(paused, asking('3.5.33')))
     expect(steps.map(({ stages }) => membersIn(stages, 'roll', 'join'))).toEqual([
       [first.name],
       [third.name],

@@ -4,6 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { MemberStatus, Observed } from '../../../src/cluster/observed.js'
 import { raftMembersOf } from '../../../src/cluster/status/raft-members.js'
 import { computeClusterId } from '../../../src/etcd/storage/data.js'
+import { renderMessage } from '../../../src/message.js'
 import { judgeTrust } from '../../../src/plan/certificates/trust.js'
 import { memberChange } from '../../../src/plan/change/member.js'
 import { planRun } from '../../../src/plan/make-plan.js'
@@ -109,7 +110,9 @@ describe('a plan makes etcd 3.6 members save a raft snapshot with the current me
 
   const to37 = (version: string): Partial<Desired> => ({ release: { ...w.desired.release, version } })
   const oldLogNotes = (plan: Plan): readonly string[] =>
-    stepsIn(readyOf(plan)).flatMap(({ notes = [] }) => notes.filter((note) => note.includes('before-37')))
+    stepsIn(readyOf(plan)).flatMap(({ notes = [] }) =>
+      notes.map(renderMessage).filter((note) => note.includes('before-37')),
+    )
 
   it.each([
     ['3.7.1', [ALL]],

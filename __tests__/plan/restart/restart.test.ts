@@ -93,7 +93,7 @@ describe('the plan of a restart or reboot', () => {
   })
 
   it('verified success: warns about a host whose need for a reboot is unknown', () =>
-    expect(planFor(NEEDED, { 1: CANNOT_TELL })).toMatchObject({
+    expect(readyOf(planFor(NEEDED, { 1: CANNOT_TELL }))).toMatchObject({
       summary: mentioning('nothing to change', two, 'cannot tell'),
       warnings: [mentioning(two, 'no kernel in /boot', 'reboot-when')],
     }))

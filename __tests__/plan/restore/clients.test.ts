@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { RestoreAsked } from '../../../src/cluster/data/snapshots.js'
 import { clientCounter, type Clients } from '../../../src/cluster/keys/clients.js'
-import type { ReadyPlan } from '../../../src/plan/plan.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore.js'
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
+import { readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
 import { findingsIn, interrupted, proven, record, situation } from './fixtures.js'
@@ -28,7 +28,7 @@ const asking = (leases: Leases, seen: RestoreSituation = situation()): RestoreSi
   asked: { ...seen.asked, ...(leases && { leases }) },
 })
 const planOf = (clients: Clients, seen = situation()) =>
-  planRestore(seen, { ...proven, clients }, w.now) as ReadyPlan
+  readyOf(planRestore(seen, { ...proven, clients }, w.now))
 
 describe("the clients that a snapshot's keys reveal", () => {
   const NONE = { hasKubernetes: false, hasApisix: false, hasOthers: false, patroni: [] }

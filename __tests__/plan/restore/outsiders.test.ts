@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { MemberListed } from '../../../src/cluster/status/answers.js'
 import { oldMembersNotInHosts, outsiderFindings } from '../../../src/plan/restore/outsiders.js'
 import { planRestore } from '../../../src/plan/restore/restore.js'
+import { readyOf } from '../acts.js'
 import * as w from '../world.js'
 import { type Changes, contents, interrupted, OLD_ID, proven, situation } from './fixtures.js'
 
@@ -131,7 +132,7 @@ describe('a member that the snapshot lists at a former address', () => {
     const warningsWith = (id: string) => {
       const members = [{ ...named, id }]
       const plan = planRestore(situation(), { ...proven, contents: { ...contents, members } }, w.now)
-      return plan.kind === 'ready' ? plan.warnings?.join() : expect.unreachable(plan.summary)
+      return readyOf(plan).warnings?.join()
     }
     expect(warningsWith('a1')).not.toContain('comes from other hosts')
     expect(warningsWith('f1')).toContain('comes from other hosts')

@@ -16,6 +16,7 @@ import { identityFindings, oldRevision, repeatedRestore } from '../../../src/pla
 import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
 import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
+import { readyOf } from '../acts.js'
 import * as w from '../world.js'
 import {
   type Changes,
@@ -228,7 +229,8 @@ describe('a restore from a snapshot without keys', () => {
     ['is accepted for blank hosts', situation({ all: w.bareHost }), undefined, ''],
   ])('%s', (_, seen, goneKeys, expected) => {
     const plan = planRestore(seen, { ...proven, contents: { ...contents, keys: 0 }, goneKeys }, w.now)
-    const isWarned = plan.kind === 'ready' && plan.warnings?.some((line) => line.includes('has no keys'))
+    const isWarned =
+      plan.kind === 'ready' && readyOf(plan).warnings?.some((line) => line.includes('has no keys'))
     expect(isWarned ? 'warned' : kinds(findingsIn(plan)).join()).toBe(expected)
   })
 })

@@ -2,6 +2,7 @@
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { describeCrashes } from '../../../src/cluster/roll/history.js'
+import { renderMessage } from '../../../src/message.js'
 import { describeFinding } from '../../../src/plan/blocked.js'
 import { planRun } from '../../../src/plan/make-plan.js'
 import { allStages, type Plan, type ReadyPlan, stepsIn } from '../../../src/plan/plan.js'
@@ -124,7 +125,7 @@ const messagesOf = (plan: Plan): readonly Message[] =>
     : [
         ...[plan, ...stepsIn(plan)].flatMap(({ warnings = [] }) => warnings),
         ...overviewLines(plan).filter((line) => line.includes('To undo')),
-      ].map((text) => ({ kind: 'warning', text }))
+      ].map((warning) => ({ kind: 'warning', text: renderMessage(warning) }))
 
 /** Returns what a plan with these inputs says about crashes, by host number. */
 export const crashEvidence = async (

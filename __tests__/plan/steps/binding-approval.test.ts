@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { type Message, renderMessage } from '../../../src/message.js'
 import { firstStep, makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, shownPlan, stepsIn } from '../../../src/plan/plan.js'
 import { actionsIn } from '../../../src/plan/steps/compare.js'
@@ -19,7 +20,7 @@ import { carryOut, clusterBefore, inputsFor, look, type Wishes } from './model.j
 const runWith = (desired: Desired) => {
   const lines: string[] = []
   const print = (line: string): void => void lines.push(line)
-  const ci = { info: print, notice: print, warning: print }
+  const ci = { info: print, notice: print, warning: (message: Message) => print(renderMessage(message)) }
   return {
     lines,
     run: { ci, inputs: { desired }, given: desired, progress: {}, startedAt: w.now } as unknown as Run,

@@ -3,6 +3,7 @@ import { callsOfChange } from '../../../src/apply/stages/users.js'
 import type { UserSeen, UsersSeen } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { renderMessage } from '../../../src/message.js'
 import { trialsOf } from '../../../src/observe/logins.js'
 import { allStages, type Plan, stepsIn } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
@@ -260,7 +261,9 @@ describe("the members' certificate CN as an etcd user, whose permissions JSON ga
     const said =
       plan.kind === 'blocked'
         ? plan.findings.map(({ next }) => `refused: ${next}`)
-        : stepsIn(plan).flatMap(({ warnings = [] }) => warnings.filter((one) => one.includes('lends')))
+        : stepsIn(plan).flatMap(({ warnings = [] }) =>
+            warnings.map(renderMessage).filter((one) => one.includes('lends')),
+          )
     expect(said.join('\n')).toMatch(expected)
   })
 })

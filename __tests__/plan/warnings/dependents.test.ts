@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../../src/cluster/observed.js'
+import { renderMessage } from '../../../src/message.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Stage, stagesBeforeReplan } from '../../../src/plan/stage.js'
 import {
@@ -8,13 +9,14 @@ import {
   withDependentEffects,
 } from '../../../src/plan/warnings/dependents.js'
 import { planLines } from '../../../src/report/lines.js'
-import { readyOf } from '../acts.js'
 import { changed, running, service } from '../change/worlds.js'
 import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
 
-const shown = (observed: Observed) =>
-  readyOf(withDependentEffects(makePlan(w.desired, observed, { now: w.now }), observed.hosts))
+const shown = (observed: Observed) => {
+  const plan = withDependentEffects(makePlan(w.desired, observed, { now: w.now }), observed.hosts)
+  return plan.kind === 'ready' ? plan : expect.unreachable(plan.summary)
+}
 
 /** Returns stages with one item each, from a text like `roll:a`. */
 const stagesOf = (words: string): readonly Stage[] =>
@@ -37,7 +39,7 @@ describe('systemd units that depend on etcd', () => {
     ['remove:a retire:a', 'not started again'],
     ['shut-down:a', 'not started again'],
   ])('are listed in a plan with the steps %s', (stages, fate) =>
-    expect(dependentEffects(stagesOf(stages), hosts)).toEqual([
+    expect(dependentEffects(stagesOf(stages), hosts).map(renderMessage)).toEqual([
       expect.stringMatching(new RegExp(`^a: patroni.service .*${fate}`)),
     ]),
   )
@@ -71,7 +73,7 @@ describe('systemd units that depend on etcd', () => {
     'that stay down after the steps %s cause a warning, unless the run will start them (%j)',
     (stages, notedDependents, warnings) => {
       const service = { idleDependents: ['patroni.service'], notedDependents }
-      expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }])).toEqual(
+      expect(idleDependentWarnings(stagesOf(stages), [{ member: 'a', service }]).map(renderMessage)).toEqual(
         Array(warnings).fill(expect.stringMatching(/^a: .*systemctl start patroni.service$/)),
       )
     },
@@ -83,7 +85,7 @@ describe('systemd units that depend on etcd', () => {
   it('cause a warning, but do not block the plan, while an earlier run has left them down', () => {
     const { stages, warnings } = shown(changed({ 1: service({ downDependents: ['patroni.service'] }) }))
     expect(stages).toEqual([])
-    expect(warnings).toContainEqual(
+    expect(warnings?.map(renderMessage)).toContainEqual(
       expect.stringMatching(`^${w.names[1]}: .* have been down .*: patroni.service$`),
     )
   })
@@ -91,6 +93,8 @@ describe('systemd units that depend on etcd', () => {
   it('are started first if an earlier run has stopped them', () => {
     const { stages, clientEffects } = shown(changed({ 1: service({ notedDependents: ['patroni.service'] }) }))
     expect(stagesBeforeReplan(stages)).toMatchObject([{ kind: 'resume', items: [{ member: w.names[1] }] }])
-    expect(clientEffects).toEqual([expect.stringContaining('patroni.service, which an earlier run stopped')])
+    expect(clientEffects?.map(renderMessage)).toEqual([
+      expect.stringContaining('patroni.service, which an earlier run stopped'),
+    ])
   })
 })

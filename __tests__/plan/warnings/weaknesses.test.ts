@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { renderUnit } from '../../../src/etcd/unit/unit.js'
+import { renderMessage } from '../../../src/message.js'
 import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { settingWarnings } from '../../../src/plan/warnings/weak-settings.js'
@@ -62,7 +63,11 @@ it.each<[string, Record<string, string>, number]>([
   ['when it is disabled', { 'auto-tls': 'false' }, 0],
 ])('a plan has the expected warning for auto-tls %s', (_, settings, warned) => {
   const flags = Object.entries(settings).map(([name, value]) => ({ name, value }))
-  expect(settingWarnings(flags).filter((text) => text.includes('its own certificates'))).toHaveLength(warned)
+  expect(
+    settingWarnings(flags)
+      .map(renderMessage)
+      .filter((text) => text.includes('its own certificates')),
+  ).toHaveLength(warned)
 })
 
 it('a warning for a member in a container suggests no input', () => {

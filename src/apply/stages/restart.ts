@@ -1,6 +1,5 @@
 /** The stages of `restart` and `reboot`. */
 import type { Desired } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
 import type { RollResult, RollTask } from '../../engine/port.js'
@@ -11,6 +10,7 @@ import type { RunLock } from '../../host/lock.js'
 import { closeTurn, forgetTurn, openTurn, thawService } from '../../host/restarts.js'
 import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
+import { ofMember, renderMessage } from '../../message.js'
 import { pendingEdits } from '../../plan/checks/edits.js'
 import { comebackFindings } from '../../plan/restart/start-obstacles.js'
 import { adviceOnServicesDown, strandedServiceFindings } from '../../plan/restart/neighbours.js'
@@ -78,7 +78,7 @@ const isDueAfterHook = async (
   )
     .map(({ shown }) => shown)
     .filter((shown) => !edits.includes(shown))
-  if (findings.length === 0 && further.length > 0) context.say(describeEdits(member, further))
+  if (findings.length === 0 && further.length > 0) context.say(renderMessage(describeEdits(member, further)))
   if (findings.length === 0) return true
   throw new Failure({
     what: 'it would not come back',

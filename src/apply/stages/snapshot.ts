@@ -4,6 +4,7 @@ import type { SourceCompared } from '../../cluster/data/snapshots.js'
 import { describeDivergence, DIVERGED, DIVERGED_STEP } from '../../cluster/status/divergence.js'
 import { Failure, retryAfter } from '../../failure.js'
 import { fetchFile } from '../../host/snapshot.js'
+import { renderMessage } from '../../message.js'
 import {
   answeringFirst,
   compareSnapshotSource,
@@ -128,7 +129,7 @@ const takeAndLogSnapshot = async (
     if (taken.deleted.includes(path)) say(`${taken.member}: deleted ${path}, because ${reason}`)
   // The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
   const lacking = desired.operation === 'restore' ? [] : v2KeysNotInSnapshot(context.observed)
-  return { ...taken, unchecked: [...taken.unchecked, ...lacking] }
+  return { ...taken, unchecked: [...taken.unchecked, ...lacking.map(renderMessage)] }
 }
 
 const PROGRESS_KEY = 'snapshot'

@@ -1,12 +1,12 @@
 /** The stages that set up users, enable or disable authentication, and verify the logins. */
 import { type Credential, roleOfUser } from '../../cluster/auth/users.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import { etcdctlError, parseMemberList, toAnswer } from '../../etcd/api/replies.js'
 import { grantWords, revokeWords } from '../../etcd/api/users.js'
 import { errorClause, Failure, retryAfter, retryWithOtherInputs, listOfProblems } from '../../failure.js'
 import { removeUsersNote, writeUsersNote } from '../../host/files.js'
 import { describeHost } from '../../host/refusal.js'
 import { type Call, endSwitch, runEtcdctlCalls, switchOnWithTimer } from '../../host/users.js'
+import { ofMember } from '../../message.js'
 import { tryLogins } from '../../observe/logins.js'
 import { type Item, membersIn } from '../../plan/stage.js'
 import type { AuthenticationSwitch, UnprovenSwitch, UserChange } from '../../plan/stages/users.js'

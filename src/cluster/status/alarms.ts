@@ -1,6 +1,5 @@
 import { shell } from '../../advised-command.js'
 import { type NextStep, runOf } from '../../failure.js'
-import { settingFlags } from '../member-sentence.js'
 import type { AlarmEntry } from './answers.js'
 import { DIVERGED_STEP } from './divergence.js'
 
@@ -9,6 +8,7 @@ interface AlarmTexts extends NextStep {
   readonly meaning: string
   /** The meaning if the alarm names no member. */
   readonly meaningWithoutMember?: string
+  readonly setsFlags?: readonly string[]
 }
 
 /**
@@ -18,13 +18,12 @@ interface AlarmTexts extends NextStep {
 const ALARM_TEXTS: Readonly<Record<string, AlarmTexts>> = {
   NOSPACE: {
     meaning: 'its database has reached the quota and the cluster accepts no writes',
-    next: settingFlags(
-      ['quota-backend-bytes'],
+    next:
       'run the defrag operation with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted (the diagnose operation shows which), ' +
-        'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
-        'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
-        'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
-    ),
+      'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
+      'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
+      'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
+    setsFlags: ['quota-backend-bytes'],
     nextRun: runOf('defrag', { 'recover-space': 'true' }),
   },
   CORRUPT: {
@@ -47,6 +46,9 @@ export const describeAlarm = (entry: AlarmEntry): string =>
 export const alarmAdvice = (alarm: string): string =>
   ALARM_TEXTS[alarm]?.next ??
   `check the journal of that member, and run ${shell`etcdctl alarm disarm`} once the cause is gone`
+
+/** Returns the flags that `alarmAdvice` advises to set in `etcd-args`, if any. */
+export const flagsInAlarmAdvice = (alarm: string) => ALARM_TEXTS[alarm]?.setsFlags
 
 export const alarmStep = (alarm: string): NextStep => ({
   next: alarmAdvice(alarm),

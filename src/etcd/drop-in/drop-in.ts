@@ -8,7 +8,6 @@
  */
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/member-sentence.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { whyFlagUnknown } from '../flags/check-flag.js'
 import { isTooNew, translateBack } from '../releases/downgrade-flags.js'
@@ -171,9 +170,12 @@ const droppedSettingFinding = (
 ): Obstacle => ({
   kind: 'setting-dropped',
   problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
-  next: isBooleanFlag(name)
-    ? settingFlags([name], `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`)
-    : 'if nothing needs it, remove it there and restart the member',
+  ...(isBooleanFlag(name)
+    ? {
+        next: `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`,
+        setsFlags: [name],
+      }
+    : { next: 'if nothing needs it, remove it there and restart the member' }),
 })
 
 /**

@@ -14,4 +14,5 @@ export interface Obstacle {
     | 'start-wrapped'
   readonly problem: string
   readonly next: string
+  readonly setsFlags?: readonly string[]
 }

@@ -1,5 +1,4 @@
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/member-sentence.js'
 import type table from './flag-table.json'
 
 /*
@@ -30,6 +29,8 @@ export interface FlagRule {
   readonly risk?: true
   /** The flag weakens a member for as long as it has it, so the warning is about members, not `etcd-args`. */
   readonly weakens?: true
+  /** The flags that `clause` advises to set in `etcd-args`. */
+  readonly setsFlags?: readonly string[]
 }
 
 /** For messages that have no separate place for advice. */
@@ -128,13 +129,13 @@ const NAMES_ALLOWED = warned(
   (value) => value !== '',
 )
 const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value))
-const SAVES_CONSTANTLY = weakeningRule(
-  settingFlags(
-    ['snapshot-count'],
+const SAVES_CONSTANTLY = {
+  ...weakeningRule(
     'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args',
+    (value) => Number(value) > 0 && Number(value) < 100,
   ),
-  (value) => Number(value) > 0 && Number(value) < 100,
-)
+  setsFlags: ['snapshot-count'],
+}
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue)
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue)
 
@@ -400,8 +401,8 @@ export const matchingRules = (
 }
 
 /**
- * Returns how a setting makes its member less safe or reliable, as a clause, or undefined if it does not.
+ * Returns the rule by which a setting makes its member less safe or reliable, or undefined if there is none.
  * etcd treats an empty value as not set.
  */
-export const weaknessOf = (flag: EtcdFlag): string | undefined =>
-  flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)?.clause
+export const weaknessOf = (flag: EtcdFlag): FlagRule | undefined =>
+  flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)

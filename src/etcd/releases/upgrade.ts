@@ -1,6 +1,5 @@
 import { shell } from '../../advised-command.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/member-sentence.js'
 import type { UpgradeFacts, V2Fact } from '../../cluster/observed.js'
 import {
   compareMinors,
@@ -60,6 +59,7 @@ export type UpgradeCheck =
       readonly path: readonly string[]
       /** The advice, as one clause. */
       readonly next: string
+      readonly setsFlags?: readonly string[] | undefined
       readonly advice?: AdvisedRun
     }
 
@@ -156,7 +156,7 @@ const versionOrZero = (text: string): Version => parseVersion(text) ?? { major: 
 
 /** The effect of v2 data on an upgrade from 3.5 to 3.6: a refusal with advice, or notes for the plan. */
 export type V2Check =
-  | { readonly refusal: string; readonly next: string }
+  | { readonly refusal: string; readonly next: string; readonly setsFlags?: readonly string[] }
   | { readonly notes: readonly string[] }
 
 /**
@@ -186,7 +186,7 @@ export const judgeV2 = (
       refusal:
         `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
         `(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
-      next: found.some(hasV2DataInStore) ? DELETE_V2_DATA : AWAIT_RAFT_SNAPSHOT,
+      ...(found.some(hasV2DataInStore) ? DELETE_V2_DATA : { next: AWAIT_RAFT_SNAPSHOT }),
     }
   }
   const checked = facts.map(({ member }) => member)
@@ -213,10 +213,10 @@ export const judgeV2 = (
 }
 
 /** Only the tools of 3.5.32 and later see a deletion before the next raft snapshot. */
-const DELETE_V2_DATA = settingFlags(
-  ['enable-v2'],
-  `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`,
-)
+const DELETE_V2_DATA = {
+  next: `delete the keys of the v2 API with their directories, and its users and roles (${shell`ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${BEST_PATCH['3.5']} before you run again`,
+  setsFlags: ['enable-v2'],
+}
 
 /** The run clears the log by itself, unless a member is on 3.6 already or too few entries were written. */
 const AWAIT_RAFT_SNAPSHOT = `write more than ${SNAPSHOT_COUNT.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${BEST_PATCH['3.5']}`
@@ -240,7 +240,7 @@ export const judgeUpgrade = (question: UpgradeQuestion): UpgradeCheck => {
   }
   const [clause] = unknownFlags(to, flags)
   if (clause !== undefined)
-    return refuseUpgrade(`etcd ${to} ${clause}`, settingFlags([], 'correct that flag in etcd-args'))
+    return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), setsFlags: [] }
   const downgrading = known.find(
     ({ downgradeTo = '' }) => downgradeTo !== '' && minorOf(downgradeTo) !== minorOf(to),
   )
@@ -350,7 +350,7 @@ const judgeMinorUpgrade = (
   }
   if (hop.from === '3.4' && facts.authentication === true) return AUTHENTICATION
   const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] }
-  if ('refusal' in v2) return refuseUpgrade(v2.refusal, v2.next)
+  if ('refusal' in v2) return { ...refuseUpgrade(v2.refusal, v2.next), setsFlags: v2.setsFlags }
   return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] }
 }
 

@@ -1,5 +1,4 @@
 import { shell } from '../../advised-command.js'
-import { settingFlags } from '../../cluster/member-sentence.js'
 import { shortSize } from '../../cluster/sizes.js'
 import { alarmAdvice, describeAlarm, alarmStep } from '../../cluster/status/alarms.js'
 import type { MemberListed, AlarmEntry } from '../../cluster/status/answers.js'
@@ -48,10 +47,7 @@ const blameOnSmallQuota = (input: RuleInput): Partial<HealthFinding> => {
   if (small.length === 0) return {}
   return {
     evidence: `the quota is ${small.map(({ name, quota }) => `${shortSize(quota)} on ${name}`).join(', ')}, but ${shortSize(largest)} on another member`,
-    next: settingFlags(
-      ['quota-backend-bytes'],
-      `give every member the same quota, which deletes nothing: stop the clients that write, run ${shell`etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
-    ),
+    next: `give every member the same quota, which deletes nothing: stop the clients that write, run ${shell`etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
     nextRun: null,
     explains: { kinds: ['free-pages'], members: [] },
   }

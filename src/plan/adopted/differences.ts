@@ -3,7 +3,6 @@
  * drop-in brings the release and the settings.
  */
 import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
-import { keepingFlags, ofMember } from '../../cluster/member-sentence.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
@@ -13,6 +12,7 @@ import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { snapshotTool } from '../../etcd/storage/data.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
+import { type Message, ofMember } from '../../message.js'
 import { forceFlagFindings } from '../checks/environment.js'
 import { foreignDataFindings } from '../checks/identity.js'
 import { isCutOff } from '../checks/links.js'
@@ -172,7 +172,7 @@ export const adoptedChange = (
   if (!isActive && cutOff) parts.delete('process')
   if (!isActive && !cutOff && renewal.renew.length > 0) parts.set('certificate', renewal.renew)
   const tool = snapshotTool(release.version)
-  const about = (text: string): string => ofMember(member.name, text)
+  const about = (message: Message): Message => ofMember(member.name, message)
   return {
     member,
     host,
@@ -197,7 +197,7 @@ export const adoptedChange = (
     override: { flags: asked.flags, config: dropIn?.files?.config },
     rewritten: parts.has('unit'),
     warnings: [
-      ...pending.map(({ problem, next }) => keepingFlags`${problem}; ${next}`),
+      ...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
       ...remarks.warnings,
       ...renewal.warnings,
       ...when(

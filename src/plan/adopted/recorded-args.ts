@@ -3,35 +3,39 @@
  * would therefore drop all others, unless it lists them.
  */
 import type { Desired } from '../../cluster/desired.js'
-import { partsOf, withClause } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
 import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
+import type { Message } from '../../message.js'
 import type { Plan, StepPlan } from '../plan.js'
 import { isAdopted, startOf } from '../state/adopted.js'
 
-/** Adds the flags in force to every finding and warning that has advice from `settingFlags`. */
+/** Adds the flags in force to every finding and warning that has `setsFlags`. */
 export const withRecordedArgs = (plan: Plan, asked: Desired, { hosts }: Observed): Plan => {
   if (asked.etcd.args.length > 0 || asked.ownLayout) return plan
   const recorded = hosts
     .filter(isAdopted)
     .flatMap((host) => readDropIn(startOf(host).units.find(isOurOverrideFile)?.text ?? '').args ?? [])
-  const complete = (advice: string): string => {
-    const advised = partsOf(advice).flags
+  const complete = (advice: string, setsFlags: readonly string[] | undefined): string => {
     const others = recorded
-      .filter(({ name }) => advised?.includes(name) === false)
+      .filter(({ name }) => setsFlags?.includes(name) === false)
       .map(({ name, value }) => `--${name}=${redactValue(`--${name}`, value)}`)
     if (others.length === 0) return advice
     const list = [...new Set(others)].join(' and ')
-    return withClause(advice, `etcd-args replaces the flags of the earlier run, so also list ${list}`)
+    return `${advice}; etcd-args replaces the flags of the earlier run, so also list ${list}`
   }
   if (plan.kind === 'blocked')
     return {
       ...plan,
-      findings: plan.findings.map((finding) => ({ ...finding, next: complete(finding.next) })),
+      findings: plan.findings.map((finding) => ({
+        ...finding,
+        next: complete(finding.next, finding.setsFlags),
+      })),
     }
+  const inWarning = (warning: Message): Message =>
+    typeof warning === 'string' ? warning : { ...warning, text: complete(warning.text, warning.setsFlags) }
   const inWarnings = <S extends StepPlan>(step: S): S =>
-    step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(complete) }
+    step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(inWarning) }
   return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) }
 }

@@ -1,7 +1,6 @@
 /** Says what stays as another tool made it, and which input would change it. */
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
-import { keepingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
 import { isDowngrade } from '../../cluster/version.js'
@@ -143,7 +142,7 @@ export const overrideRemarks = (host: AdoptedMember, runs: string, unasked: Drop
     notes: [ownerNote(host), ...when(isHidden && !isNewer, hidden)],
     warnings: [
       ...when(isNewer, `${hidden}; set version to ${program.version} to follow it`),
-      ...findings.map(({ problem, next }) => keepingFlags`${problem}; ${next}`),
+      ...findings.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
       ...when(
         changes.length > 0 && findings.length === 0,
         unmet.length > 0

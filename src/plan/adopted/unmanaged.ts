@@ -8,12 +8,12 @@ import {
   KEPT_INPUTS,
   layoutOf,
 } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import { isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion } from '../../cluster/version.js'
+import { ofMember } from '../../message.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blockedIfAny, blocked } from '../blocked.js'

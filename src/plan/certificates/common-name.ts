@@ -5,7 +5,6 @@
  * observation shows which step is next.
  */
 import { type Desired, type DesiredCertificates, isGiven, lastFlag } from '../../cluster/desired.js'
-import { keepingFlags, settingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -158,7 +157,8 @@ const describeName = (name: string): string => (name === '' ? 'no common name' :
 export const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows'
 
 const toAllow = (desired: Desired, value: string, purpose = ''): RunRemedy => ({
-  next: settingFlags([ALLOWED_CN], `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`),
+  next: `set --${ALLOWED_CN}=${value} in etcd-args${purpose}`,
+  setsFlags: [ALLOWED_CN],
   advice: {
     set: {
       'etcd-args': withAllowed(desired, value)
@@ -214,10 +214,8 @@ const theirPeerNameFindings = (desired: Desired, members: readonly HostObserved[
       kind: 'peer-name-not-allowed',
       about: aboutInput('certificate-subject'),
       problem: `has ${describeName(next)}, which members with --${ALLOWED_CN}=${limit} reject`,
-      next: settingFlags(
-        [ALLOWED_CN],
-        `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
-      ),
+      next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${NAME_LISTS_SINCE} or later)`,
+      setsFlags: [ALLOWED_CN],
     }),
   ]
 }
@@ -256,6 +254,7 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
     kind: 'client-named-like-members',
     about: aboutInput('client-certificates'),
     problem: `${name} ${PASSES_FOR_MEMBER}`,
-    next: keepingFlags`give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+    next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+    setsFlags: [ALLOWED_CN],
   }))
 }

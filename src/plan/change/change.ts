@@ -1,6 +1,5 @@
 import { shell } from '../../advised-command.js'
 import { describeCluster } from '../../cluster/desired.js'
-import { keepingFlags } from '../../cluster/member-sentence.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import { type Observed, clusterNamed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
@@ -269,9 +268,7 @@ const refusalOfRelease = (change: Assessment): BlockedPlan | undefined => {
   const advice =
     staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `
   return blockedIfAny('the members cannot be restarted with these inputs', [
-    ...(release?.ok === false
-      ? [releaseFinding({ ...release, next: keepingFlags`${advice}${release.next}` })]
-      : []),
+    ...(release?.ok === false ? [releaseFinding({ ...release, next: `${advice}${release.next}` })] : []),
     ...(enablesDowngrade(change) ? enablingFindings(changes) : []),
     ...(goesBack(change) ? untranslatedFlagFindings(desired, changes) : []),
     ...laterFindings(desired, releases, observed),

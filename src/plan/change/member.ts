@@ -1,12 +1,12 @@
 import { shell } from '../../advised-command.js'
 import { desiredFor } from '../../cluster/desired.js'
-import { keepingFlags, ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitPath } from '../../cluster/places.js'
 import type { TargetState } from '../../cluster/target.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
+import { ofMember } from '../../message.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { adoptedChange } from '../adopted/differences.js'
@@ -124,10 +124,10 @@ const changeInOurLayout = (
     unit,
     rewritten: differences.some(({ aspect }) => aspect === 'unit'),
     warnings: [
-      ...(restarts ? [] : inherited).map(
-        ({ problem, next }) =>
-          keepingFlags`${member.name} would not come back from its next restart: ${problem}; ${next}`,
-      ),
+      ...(restarts ? [] : inherited).map(({ problem, next, setsFlags }) => ({
+        text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
+        setsFlags,
+      })),
       ...openUnitWarnings(desired, host).map((warning) => ofMember(member.name, warning)),
     ],
     notes: [...renewal.notes, ...dropInNotes(host)].map((note) => ofMember(member.name, note)),
@@ -173,10 +173,8 @@ const dropInFindings = (
     : flags.map((detail) => ({
         kind: 'drop-in-sets-flags',
         problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-        next: settingFlags(
-          [],
-          `move what is set there to etcd-args, delete the file and run ${shell`systemctl daemon-reload`}`,
-        ),
+        next: `move what is set there to etcd-args, delete the file and run ${shell`systemctl daemon-reload`}`,
+        setsFlags: [],
       }))
 
 const dropInNotes = ({ service: { dropIns = [] } }: HostObserved): readonly string[] =>

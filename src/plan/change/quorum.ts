@@ -1,6 +1,5 @@
 import { shell } from '../../advised-command.js'
 import { desiredFor, layoutOf } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import { faultTolerance, hasPeerAddress, isPlainUrl, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -9,6 +8,7 @@ import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
+import { type Message, ofMember } from '../../message.js'
 import { isTrustedBy } from '../../pki/trust.js'
 import { count } from '../../text.js'
 import { formatDuration } from '../../time/format.js'
@@ -187,7 +187,7 @@ export interface Readiness {
   /** Problems that block the planned changes. */
   readonly findings: readonly Finding[]
   /** Problems that block nothing now. */
-  readonly notes: readonly string[]
+  readonly notes: readonly Message[]
 }
 
 export interface UpcomingWork {

@@ -1,5 +1,5 @@
 import type { Observed, ClusterObserved } from '../../cluster/observed.js'
-import { alarmStep, describeAlarm } from '../../cluster/status/alarms.js'
+import { alarmStep, describeAlarm, flagsInAlarmAdvice } from '../../cluster/status/alarms.js'
 import { when } from '../findings.js'
 import { subjectName, ABOUT_CLUSTER, aboutMembers, type Finding } from '../plan.js'
 
@@ -24,6 +24,7 @@ export const alarmFindings = (cluster: ClusterObserved | undefined): readonly Fi
       about: names.length === 0 ? ABOUT_CLUSTER : aboutMembers(...names),
       problem: `has raised ${describeAlarm(entry)}`,
       next,
+      setsFlags: flagsInAlarmAdvice(entry.alarm),
       ...(nextRun && { advice: { ...nextRun, isFirst: true } }),
     })
   })

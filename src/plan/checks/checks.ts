@@ -81,7 +81,7 @@ export const quotaFindings = (desired: Desired, cluster: ClusterObserved | undef
       kind: 'near-quota',
       about: aboutMembers(member),
       problem: `its database holds ${shortSize(dbSize)}, 80 % or more of the quota of ${shortSize(quota)}`,
-      next: NEAR_QUOTA_ADVICE,
+      ...NEAR_QUOTA_ADVICE,
     })
   })
 

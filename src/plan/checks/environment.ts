@@ -1,7 +1,6 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { EnvironmentFact } from '../../cluster/facts/service.js'
-import { ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -27,6 +26,7 @@ import {
 } from '../../etcd/settings/settings.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { rejectedSettingFindings } from '../../etcd/validation/validate.js'
+import { type Message, ofMember } from '../../message.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { flagChanges, ONLY_AT_BOOTSTRAP, wantedUnit } from '../differences/unit.js'
 import { type HostFinding, when } from '../findings.js'
@@ -165,10 +165,8 @@ const configFileFindings = ({ variables }: NextStart): readonly HostFinding[] =>
     {
       kind: 'config-file-variable',
       problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
-      next: settingFlags(
-        [],
-        `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
-      ),
+      next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
+      setsFlags: [],
     },
   ]
 }
@@ -208,10 +206,8 @@ const dropInCommandFindings = (
   return when(differs, {
     kind: 'drop-in-replaces-command',
     problem: `a drop-in overrides the command in its unit (${replaced.source})`,
-    next: settingFlags(
-      [],
-      `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
-    ),
+    next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
+    setsFlags: [],
   })
 }
 
@@ -242,10 +238,8 @@ const droppedVariableFindings = (
       {
         kind: 'variable-dropped',
         problem: `${formatVariable(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
-        next: settingFlags(
-          [],
-          `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
-        ),
+        next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
+        setsFlags: [],
       },
     ]
   })
@@ -309,9 +303,9 @@ const splitSetting = (setting: string): readonly [string, string] => {
 }
 
 export interface EnvironmentRemarks {
-  readonly notes: readonly string[]
+  readonly notes: readonly Message[]
   /** Problems that should be fixed, but do not block the plan. */
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Message[]
 }
 
 const PROXY_SETTINGS: readonly string[] = [...PROXY_VARIABLES, 'NO_PROXY', 'no_proxy']
@@ -336,10 +330,10 @@ export const environmentRemarks = (desired: Desired, observed: Observed): Enviro
     warnings: [
       ...differing.map((name) => {
         const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`)
-        return settingFlags(
-          [],
-          `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
-        )
+        return {
+          text: `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
+          setsFlags: [],
+        }
       }),
       ...members.flatMap(({ member, next }) =>
         tlsPolicyWarnings(desired, next).map((warning) => ofMember(member, warning)),

@@ -1,10 +1,10 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { DirectoryFact } from '../../cluster/facts/files.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { spaceForSnapshot } from '../../cluster/sizes.js'
+import { type Message, ofMember } from '../../message.js'
 import { type HostFinding, when } from '../findings.js'
 import { oldDataAdvice } from './old-data-advice.js'
 import { unmountedDataDisk, unmountedDisk } from './unmounted.js'
@@ -315,7 +315,7 @@ const OVER_NETWORK =
   /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/
 
 /** Returns notes on data that is kept in memory or on a network file system. Neither blocks a plan. */
-export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): readonly string[] =>
+export const storageNotes = (host: HostObserved, { dataDir, walDir }: Paths): readonly Message[] =>
   [
     { path: dataDir, mount: host.dataDir.mount },
     { path: walDir, mount: host.walDir?.mount },

@@ -1,5 +1,4 @@
 import { type Desired, layoutOf } from '../../cluster/desired.js'
-import { keepingFlags, ofMember } from '../../cluster/member-sentence.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
 import {
@@ -11,6 +10,7 @@ import {
   inMebibytes,
 } from '../../cluster/sizes.js'
 import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
+import { type Message, ofMember } from '../../message.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
 import { alarmFindings } from '../checks/alarms.js'
@@ -203,7 +203,7 @@ const spaceOfMember = ({ cluster }: Observed, name: string): number =>
   spaceForDefragment(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0)
 
 /** Warns of each disk on which the new database fits only if the compaction frees enough. */
-const tightDiskWarnings = (desired: Desired, observed: Observed): readonly string[] =>
+const tightDiskWarnings = (desired: Desired, observed: Observed): readonly Message[] =>
   observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) =>
     when(
       free < spaceOfMember(observed, member),
@@ -219,7 +219,7 @@ const stillFullWarnings = (
   { defrag }: Desired,
   observed: Observed,
   members: readonly string[],
-): readonly string[] => {
+): readonly Message[] => {
   const full = fullDatabases(observed)
   const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member))
   const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
@@ -227,16 +227,16 @@ const stillFullWarnings = (
   const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))
   const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     dbSizeInUse <= (1 - ANY_GAIN_SHARE) * dbSize
-  const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
-    ? `run the defrag operation with defrag-threshold: ${ANY_GAIN}`
+  const { next, setsFlags } = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
+    ? { next: `run the defrag operation with defrag-threshold: ${ANY_GAIN}`, setsFlags: undefined }
     : NEAR_QUOTA_ADVICE
   const unused = defrag.recoverSpace
     ? '; recover-space deletes history only once the alarm NOSPACE is raised'
     : ''
-  return when(
-    left.length > 0,
-    keepingFlags`${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
-  )
+  return when(left.length > 0, {
+    text: `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+    setsFlags,
+  })
 }
 
 /**

@@ -3,12 +3,12 @@
  */
 import type { MemberHome, MemberToDestroy } from '../../cluster/data/destroy.js'
 import type { Desired } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import { urlHostname } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { isWithin } from '../../cluster/places.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
+import { type Message, ofMember } from '../../message.js'
 import { count, visibleLine } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
@@ -233,7 +233,7 @@ const unlistedMemberFindings = (
     }))
 }
 
-const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly string[] =>
+const dependentWarnings = ({ member, home, wantedBy }: MemberToDestroy): readonly Message[] =>
   wantedBy.map((unit) =>
     ofMember(
       member,

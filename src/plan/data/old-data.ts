@@ -2,10 +2,10 @@
 import type { OldData } from '../../cluster/data/old-data.js'
 import { ageAt } from '../../cluster/data/snapshots.js'
 import type { Desired } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { Failure } from '../../failure.js'
+import { type Message, ofMember } from '../../message.js'
 import { count, visibleLine } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import type { OldDataRemoval } from '../stages/old-data.js'
@@ -65,7 +65,7 @@ const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): stri
 export const planOldDataRemoval = (
   { removeOldDataMs: maxAgeMs }: Pick<Desired, 'removeOldDataMs'>,
   observed: Observed,
-): { readonly removals: readonly OldDataRemoval[]; readonly warnings: readonly string[] } => {
+): { readonly removals: readonly OldDataRemoval[]; readonly warnings: readonly Message[] } => {
   if (maxAgeMs === undefined || observed.oldData === undefined) return { removals: [], warnings: [] }
   const { found, services, now } = observed.oldData
   const expired = found.filter((one) => ageAt(one, now) > maxAgeMs)

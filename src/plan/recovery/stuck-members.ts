@@ -2,7 +2,7 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { describeFinding, blocked } from '../blocked.js'
+import { findingAsMessage, blocked } from '../blocked.js'
 import { deletedDataFindings } from '../checks/database.js'
 import { remedyForFrozen, describeFrozen, frozenHosts } from '../checks/frozen.js'
 import { withSubject } from '../findings.js'
@@ -32,7 +32,7 @@ export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observe
   const isCertain = deleted.length > 0 || frozen.some(({ process }) => process?.suspended)
   return plan.stages.length === 0 && isCertain
     ? blocked('the cluster matches the inputs, but has a problem that deploy does not fix', { findings })
-    : { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(describeFinding)] }
+    : { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(findingAsMessage)] }
 }
 
 const frozenMemberFinding = (desired: Desired, observed: Observed, host: HostObserved): Finding => ({

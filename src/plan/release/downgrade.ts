@@ -6,7 +6,6 @@
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import { ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -14,6 +13,7 @@ import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
 import { isDropped, translateFlag } from '../../etcd/releases/upgrade-flags.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
+import { type Message, ofMember } from '../../message.js'
 import type { MemberChange } from '../changes.js'
 import { when } from '../findings.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type UpgradePlan } from '../plan.js'
@@ -87,12 +87,12 @@ export const untranslatedFlagFindings = (
         kind: 'flag-unknown-to-release',
         about: aboutMembers(member.name),
         problem: `--${name}=${redactValue(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
-        next: desired.etcd.args.some((flag) => flag.name === name)
-          ? 'if nothing needs it, take it out of etcd-args'
-          : settingFlags(
-              [name],
-              `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
-            ),
+        ...(desired.etcd.args.some((flag) => flag.name === name)
+          ? { next: 'if nothing needs it, take it out of etcd-args' }
+          : {
+              next: `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
+              setsFlags: [name],
+            }),
       })),
   )
 
@@ -100,7 +100,7 @@ export const untranslatedFlagFindings = (
 export const revivedSettingWarnings = (
   { release }: Desired,
   changes: readonly MemberChange[],
-): readonly string[] =>
+): readonly Message[] =>
   changes.flatMap(({ member, host, version }) =>
     (runningSettings(host)?.all ?? []).flatMap(({ name, value = '', source }) =>
       when(

@@ -1,5 +1,4 @@
 import type { Desired } from '../../cluster/desired.js'
-import { keepingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import {
@@ -148,7 +147,7 @@ export const describeSnapshotObstacle = (
   { reason }: OwedSnapshots,
   { about, problem, next }: Finding,
 ): string =>
-  keepingFlags`${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
+  `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${subjectName(about)} ${problem}; ${next}`
 
 export const snapshotsMustWait = (desired: Desired, observed: Observed): boolean =>
   raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined

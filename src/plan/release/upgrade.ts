@@ -56,12 +56,14 @@ export const staleVersionAdvice = (to: string, runs: readonly string[]): string 
 export const releaseFinding = ({
   reason,
   next,
+  setsFlags,
   advice,
 }: Extract<UpgradeCheck, { readonly ok: false }>): Finding => ({
   kind: 'release-unreachable',
   about: aboutInput('version'),
   problem: reason,
   next,
+  setsFlags,
   ...(advice && { advice }),
 })
 

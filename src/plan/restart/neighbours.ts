@@ -2,11 +2,11 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { STATE_DIR } from '../../cluster/places.js'
 import type { BootFacts, RunningService } from '../../cluster/roll/restarts.js'
+import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { bootFactsOf, recentNote } from '../stages/restart-turns.js'
@@ -103,7 +103,7 @@ export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) =>
   const { member, foreignEtcd } = host
   // The plan has a line of its own for the units that depend on etcd, and the run starts them.
   const others = services.filter(({ unit }) => !isStartedByRun(host, unit))
-  const say = (start: RunningService['start'], words: string): readonly string[] => {
+  const say = (start: RunningService['start'], words: string): readonly Message[] => {
     const units = others.flatMap((one) => (one.start === start ? one.unit : []))
     return when(units.length > 0, ofMember(member, `${words}: ${listUnits(units)}`))
   }

@@ -1,9 +1,9 @@
 /** Plans `restart` and `reboot`. */
 import { type Desired, layoutOf } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import { faultTolerance, quorumOf } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { NEAR_QUOTA_ADVICE } from '../../cluster/sizes.js'
+import { ofMember } from '../../message.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 import { containerFindings } from '../adopted/unmanaged.js'
@@ -158,7 +158,7 @@ const turnFindings = (
       kind: 'near-quota' as const,
       about: aboutMembers(name),
       problem: 'its database holds 80 % or more of its quota',
-      next: NEAR_QUOTA_ADVICE,
+      ...NEAR_QUOTA_ADVICE,
     })),
     ...(obstacle
       ? [

@@ -1,10 +1,10 @@
 /** Decides which members have a turn in a `restart` or a `reboot`, also after a run that did not finish. */
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { BootFacts, TurnNote } from '../../cluster/roll/restarts.js'
 import type { TargetState } from '../../cluster/target.js'
+import { type Message, ofMember } from '../../message.js'
 import { pendingEdits } from '../checks/edits.js'
 import { describeFrozen, hostsToRevive } from '../checks/frozen.js'
 import type { InTurn } from '../stage.js'
@@ -35,13 +35,13 @@ export const recentNote = ({ note }: BootFacts): TurnNote | undefined =>
 export const hasOpenRestartTurn = ({ boots = [] }: Pick<Observed, 'boots'>, name: string): boolean =>
   boots.some((facts) => facts.member === name && recentNote(facts)?.hadEffect && facts.note?.isOpen)
 
-export const unknownNeedWarning = ({ member, need }: BootFacts): string =>
+export const unknownNeedWarning = ({ member, need }: BootFacts): Message =>
   ofMember(
     member,
     `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`,
   )
 
-export const describeEdits = (member: string, edits: readonly string[]): string =>
+export const describeEdits = (member: string, edits: readonly string[]): Message =>
   ofMember(member, `will start with edited settings, which no run can roll back: ${edits.join(', ')}`)
 
 export const pendingRelease = ({ cluster }: Observed, { member, binaries }: HostObserved) => {

@@ -1,12 +1,12 @@
 /** Decides what becomes of the unit and the drop-ins that a member leaves. */
 import type { Desired, Layout } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { AdoptedFact, FoundService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
 import { overridePaths, STATE_DIR, unitPath } from '../../cluster/places.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
+import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
 import type { AdoptedMember } from './adopted.js'
 import { managerOf } from './current-member.js'
@@ -82,7 +82,7 @@ const REPLACED =
  * Warns of the settings that another tool's unit had and the new `unit` lacks, and that running that tool or
  * changing its package could still harm the member.
  */
-export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): readonly string[] => {
+export const oldUnitWarnings = (host: AdoptedMember, to: Layout, unit: string): readonly Message[] => {
   if (managerOf(host) === 'etcd-deploy') return []
   const { adopted } = host
   const files = adopted.units.filter(

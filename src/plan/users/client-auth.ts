@@ -2,7 +2,6 @@
 import { commonNameOf } from '../../cluster/auth/access.js'
 import { ROOT, type UsersSeen, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isOnValue } from '../../etcd/flags/catalogue.js'
@@ -150,10 +149,8 @@ export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly F
       kind: 'certificates-name-nobody',
       about: aboutMembers(...deaf),
       problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
-      next: settingFlags(
-        ['client-cert-auth'],
-        'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
-      ),
+      next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
+      setsFlags: ['client-cert-auth'],
     }),
     ...users.flatMap(({ name, isRoot }) =>
       when(own.includes(name) && !isRoot, {

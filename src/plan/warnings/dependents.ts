@@ -1,7 +1,7 @@
 /** Derives from the stages of any operation what happens to the systemd units that depend on etcd. */
 import { shell } from '../../advised-command.js'
 import type { ServiceFact } from '../../cluster/facts/service.js'
-import { ofMember } from '../../cluster/member-sentence.js'
+import { type Message, ofMember } from '../../message.js'
 import { visibleLine } from '../../text.js'
 import { when } from '../findings.js'
 import type { Plan, StepPlan } from '../plan.js'
@@ -77,7 +77,7 @@ const effectOnRunningDependents = (stages: readonly Stage[], member: string): st
 export const dependentEffects = (
   stages: readonly Stage[],
   hosts: readonly HostWithDependents[],
-): readonly string[] =>
+): readonly Message[] =>
   hosts.flatMap(({ member, service: { dependents = [], notedDependents = [] } }) => {
     const fate = effectOnRunningDependents(stages, member)
     const stopped = notedDependents.filter((unit) => !dependents.includes(unit))
@@ -101,7 +101,7 @@ export const dependentEffects = (
 export const idleDependentWarnings = (
   stages: readonly Stage[],
   hosts: readonly HostWithDependents[],
-): readonly string[] =>
+): readonly Message[] =>
   hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
     const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit))
     return idle.length > 0 && startedIn(stages).includes(member)
@@ -113,7 +113,7 @@ export const idleDependentWarnings = (
   })
 
 /** Returns a warning for each host with units that an earlier run has started in vain. */
-const leftDownWarnings = (hosts: readonly HostWithDependents[]): readonly string[] =>
+const leftDownWarnings = (hosts: readonly HostWithDependents[]): readonly Message[] =>
   hosts.flatMap(({ member, service: { downDependents } }) =>
     downDependents
       ? ofMember(

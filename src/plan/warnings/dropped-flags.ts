@@ -3,7 +3,6 @@
  * nobody has written down anywhere: a copied workflow, or a cluster's list that replaces that of `defaults`.
  */
 import { type Desired, desiredFor, type EtcdFlag } from '../../cluster/desired.js'
-import { ofMember, settingFlags } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -64,13 +63,11 @@ export const withDroppedFlags = (plan: ReadyPlan, asked: Desired, observed: Obse
     flagsDroppedFrom(asked, observed, member).map(({ name, value, after }) => {
       const fate = after === undefined ? 'drops it' : `sets it back to ${redactValue(`--${name}`, after)}`
       const flag = `--${name}=${redactValue(`--${name}`, value)}`
-      return ofMember(
-        member.name,
-        settingFlags(
-          [name],
-          `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`,
-        ),
-      )
+      return {
+        subject: member.name,
+        text: `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`,
+        setsFlags: [name],
+      }
     }),
   )
   return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] }

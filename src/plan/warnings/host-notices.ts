@@ -1,9 +1,9 @@
 /** Adds to a finished plan of any operation the notices that are shown, but are not part of its digest. */
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
+import { type Message, ofMember } from '../../message.js'
 import { allStages, type Plan, type StepPlan } from '../plan.js'
 import { membersIn, type Stage } from '../stage.js'
 import { withDependentEffects } from './dependents.js'
@@ -13,7 +13,7 @@ import { unfinishedTurnWarnings } from './unfinished-turns.js'
 export const healthBaselineWarnings = (
   stages: readonly Stage[],
   hosts: readonly HostObserved[],
-): readonly string[] => {
+): readonly Message[] => {
   const firstGate = stages.findIndex(
     (stage) => membersIn([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0,
   )

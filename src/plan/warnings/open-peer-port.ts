@@ -3,7 +3,6 @@
  * users and roles: without them, such a certificate may do everything at the client port too.
  */
 import { type Desired, desiredFor, lastFlag } from '../../cluster/desired.js'
-import { settingFlags } from '../../cluster/member-sentence.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import {
@@ -14,6 +13,7 @@ import {
   takesNameList,
 } from '../../etcd/settings/peer-names.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
+import type { Message } from '../../message.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import { when } from '../findings.js'
 import { needsTlsFiles, withAddedTlsFiles } from '../state/added-tls.js'
@@ -25,18 +25,15 @@ const LIMITS = [ALLOWED_CN, ALLOWED_HOSTNAME]
  * Returns the warning for a cluster with users whose peer port stays open to clients. There is none if
  * `etcd-args` has decided that, or cannot change it.
  */
-export const openPeerPortWarnings = (desired: Desired, observed: Observed): readonly string[] => {
+export const openPeerPortWarnings = (desired: Desired, observed: Observed): readonly Message[] => {
   const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined
   if (!hasUsers || desired.etcd.args.some(({ name }) => LIMITS.includes(name))) return []
   const name = nameToAllow(desired, observed)
   // `etcd-args` takes no blanks.
-  return when(
-    canBeAllowed(name) && !/\s/.test(name),
-    settingFlags(
-      [ALLOWED_CN],
-      `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
-    ),
-  )
+  return when(canBeAllowed(name) && !/\s/.test(name), {
+    text: `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${ALLOWED_CN}=${name} to etcd-args, which restarts the members one at a time`,
+    setsFlags: [ALLOWED_CN],
+  })
 }
 
 /**

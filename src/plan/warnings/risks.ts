@@ -1,6 +1,5 @@
 import type { Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { ProcessFact } from '../../cluster/facts/service.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isNearQuota } from '../../cluster/sizes.js'
@@ -10,6 +9,7 @@ import { redactValue } from '../../etcd/settings/hidden.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
 import { quotaFor } from '../../etcd/settings/quota.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
+import { type Message, ofMember } from '../../message.js'
 import { nextStartOf } from '../checks/environment.js'
 import { dormantOthers, conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { hostOf } from '../state/hosts.js'
@@ -46,7 +46,7 @@ export const riskySettings = (desired: Desired, host: HostSettings, keepsUnit = 
   ...variableRisks(desired, host),
 ]
 
-export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly string[] =>
+export const riskWarnings = (desired: Desired, host: HostSettings, keepsUnit = false): readonly Message[] =>
   riskySettings(desired, host, keepsUnit).map(({ text }) => ofMember(host.member, text))
 
 /** Checks whether a flag gives a member its only certificate, so that it could not start without it. */
@@ -97,7 +97,7 @@ const describeRisk = (flag: EtcdFlag, isAsked = false): string | undefined => {
 }
 
 /** Returns a note for each other etcd on the hosts that is left alone, or may have been missed. */
-export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly string[] =>
+export const otherEtcdNotes = (desired: Desired, observed: Observed): readonly Message[] =>
   desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
     const others = [

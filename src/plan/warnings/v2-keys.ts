@@ -4,12 +4,12 @@
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { V2Keys } from '../../cluster/keys/v2-keys.js'
-import { keepingFlags, settingFlags } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { describeV2Keys, ENABLE_V2, servesV2 } from '../../etcd/storage/v2-keys.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
+import type { MessageParts } from '../../message.js'
 import { blocked } from '../blocked.js'
 import { ABOUT_CLUSTER, aboutMembers, type Finding, type Plan, type ReadyPlan } from '../plan.js'
 import { membersIn } from '../stage.js'
@@ -47,16 +47,15 @@ const v2LossNeedsConsent = ({ allowV2Loss }: Desired, { v2Keys, cluster }: Obser
   (v2Keys?.listed !== undefined ||
     (v2Keys?.error !== undefined && cluster?.statuses?.some(({ raft }) => raft !== undefined) === true))
 
-export const v2KeysNotInSnapshot = (observed: Observed): readonly string[] => {
+export const v2KeysNotInSnapshot = (observed: Observed): readonly MessageParts[] => {
   const keys = describeV2KeysOutsideDatabase(observed)
   if (keys === undefined) return []
-  const next = observed.v2Keys?.enabledOn.length
+  const isEnabled = Boolean(observed.v2Keys?.enabledOn.length)
+  const next = isEnabled
     ? `${SAVE}, or move their clients to the v3 API`
-    : settingFlags(
-        [ENABLE_V2],
-        `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`,
-      )
-  return [keepingFlags`it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`]
+    : `if they are needed, deploy with --${ENABLE_V2}=true in etcd-args and ${SAVE}`
+  const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`
+  return [isEnabled ? { text } : { text, setsFlags: [ENABLE_V2] }]
 }
 
 export const v2RestoreFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
@@ -118,10 +117,8 @@ const withV2SwitchOffChecked = (plan: ReadyPlan, target: Desired, observed: Obse
     kind: 'v2-switched-off' as const,
     about: aboutMembers(...members),
     problem: `would no longer serve ${keys}`,
-    next: settingFlags(
-      [ENABLE_V2],
-      `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
-    ),
+    next: `keep --${ENABLE_V2}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+    setsFlags: [ENABLE_V2],
   }
   return blocked('the v2 API would be disabled while it may be in use', { findings: [finding] })
 }
@@ -134,7 +131,7 @@ export const withV2KeyChecks = (step: PlanFor, observed: Observed): PlanFor => {
   if (step.plan.kind === 'blocked' || observed.v2Keys === undefined) return step
   const { stages, warnings = [] } = step.plan
   const lacking = membersIn(stages, 'snapshot').flatMap((member) =>
-    v2KeysNotInSnapshot(observed).map((clause) => keepingFlags`snapshot of ${member}: ${clause}`),
+    v2KeysNotInSnapshot(observed).map((lack) => ({ ...lack, text: `snapshot of ${member}: ${lack.text}` })),
   )
   const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] }
   return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) }

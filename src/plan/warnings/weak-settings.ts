@@ -1,11 +1,11 @@
 /** Warnings about the settings of one member, which plans and health checks both give. */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
-import { keepingFlags } from '../../cluster/member-sentence.js'
 import { weaknessOf } from '../../etcd/flags/catalogue.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
 import { type Listener, servesClientsWithTls, socketsOf, usesAutoTls } from '../../etcd/settings/in-force.js'
 import { servesWithAutoTls } from '../../etcd/settings/tls.js'
+import type { Message } from '../../message.js'
 import { UNIT_SANDBOX } from '../adopted/remarks.js'
 import { when } from '../findings.js'
 
@@ -14,7 +14,7 @@ import { when } from '../findings.js'
  * weak flags. They do not name the member, and name an input only if it would be accepted: none is for a
  * member in a container.
  */
-export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = false): readonly string[] => {
+export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = false): readonly Message[] => {
   const plain = (flag: Listener) => socketsOf(settings, flag).filter(({ isPlain }) => isPlain)
   const onNetwork = (flag: Listener) => plain(flag).filter(({ address }) => !isLoopbackAddress(address))
   const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0
@@ -50,8 +50,10 @@ export const settingWarnings = (settings: readonly EtcdFlag[], isInContainer = f
         `anyone who can reach port ${port} can read the metrics, which name members and show what they do; let only your monitoring in${canUseTls ? ', or write https in metrics-urls, which requires a client certificate' : ''}`,
     ),
     ...settings.flatMap(({ name, value }) => {
-      const clause = weaknessOf({ name, value })
-      return clause === undefined ? [] : keepingFlags`--${name}=${redactValue(`--${name}`, value)} ${clause}`
+      const { clause, setsFlags } = weaknessOf({ name, value }) ?? {}
+      return clause === undefined
+        ? []
+        : { text: `--${name}=${redactValue(`--${name}`, value)} ${clause}`, setsFlags }
     }),
   ]
 }

@@ -3,12 +3,12 @@
  * after the run. So they stay when an input is left out and its value is kept, and go when the weakness does.
  */
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { resolveSettings, runningSettings } from '../../etcd/settings/settings.js'
 import { sandboxLines } from '../../etcd/unit/unit.js'
+import { type Message, ofMember } from '../../message.js'
 import { settingsAfterRun } from '../adopted/differences.js'
 import { certificateNameWarnings } from '../checks/authentication.js'
 import { nextStartOf } from '../checks/environment.js'
@@ -19,7 +19,7 @@ import { servedVersion } from '../state/versions.js'
 import { openPeerPortWarnings } from './open-peer-port.js'
 import { settingWarnings, sandboxWarning } from './weak-settings.js'
 
-const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const argv = ['etcd', ...memberFlags(desired, member).map(({ name, value }) => `--${name}=${value}`)]
   const { variables = [] } = nextStartOf(desired, hostOf(observed, member)) ?? {}
   const sandbox = !desired.etcd.hardening
@@ -34,7 +34,7 @@ const ownLayoutWarnings = (desired: Desired, observed: Observed, member: Member)
  * Returns warnings on the weaknesses that a member will have after a deploy, without its name. Only this
  * action's unit is checked for a sandbox. A new member in another tool's layout gets no warning.
  */
-const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly string[] => {
+const weaknessesOfMember = (desired: Desired, observed: Observed, member: Member): readonly Message[] => {
   const host = hostOf(observed, member)
   if (isAdopted(host) && !desired.ownLayout)
     return settingWarnings(settingsAfterRun(desired, member, host, servedVersion(host, observed.cluster)))

@@ -262,7 +262,7 @@ export const createStageContext = (
   say: (line) => ci.info(line),
   debug: (line) => ci.debug(line),
   notice: (text) => ci.notice(text),
-  warn: (text) => ci.warning(text),
+  warn: (message) => ci.warning(message),
   audit: ({ member, site }, what) =>
     writeAuditEntry(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
       ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),

@@ -16,7 +16,7 @@ import { withHostNotices } from '../../plan/warnings/host-notices.js'
 import { withOrigins } from '../../plan/warnings/origins.js'
 import { unfinishedTurnWarnings } from '../../plan/warnings/unfinished-turns.js'
 import { overviewLines, planDetailLines, planLines } from '../../report/lines.js'
-import { mergeSentences, stageLines } from '../../report/steps.js'
+import { mergeMessages, stageLines } from '../../report/steps.js'
 import type { Run } from '../run.js'
 import { approvedPlan, digestOfRun } from './expected-plan.js'
 import { releaseAdvice } from './release-advice.js'
@@ -85,7 +85,7 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
   if (step.stages.length === 0) return ci.info(step.summary)
   const summary = `continuing as planned: ${step.summary}`
   for (const line of planLines({ ...step, kind: 'ready', summary })) ci.info(line)
-  for (const warning of mergeSentences(step.warnings ?? [])) ci.warning(warning)
+  for (const warning of mergeMessages(step.warnings ?? [])) ci.warning(warning)
 }
 
 /**
@@ -114,7 +114,7 @@ export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): str
   for (const line of overviewLines(plan, asked)) print(line)
   // A deploy gives the warnings of a later step when it gets there.
   const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
-  for (const warning of mergeSentences(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
+  for (const warning of mergeMessages(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
   for (const line of planDetailLines(plan)) print(line)
   const digest = digestOfRun(run, observed, { plan, target })
   progress.planDigest = digest

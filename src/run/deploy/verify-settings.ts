@@ -1,6 +1,5 @@
 /** Inspects the members after a change, to check that their settings are in effect. */
 import type { Desired } from '../../cluster/desired.js'
-import { ofMember } from '../../cluster/member-sentence.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
@@ -11,18 +10,19 @@ import { Failure, kindsOf } from '../../failure.js'
 import type { EndpointHealth } from '../../health/verdict.js'
 import { readRunningFacts } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
+import { type Message, ofMember, renderMessage } from '../../message.js'
 import { readQuota } from '../../observe/loopback.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { membersIn } from '../../plan/stage.js'
 import { settingWarnings } from '../../plan/warnings/weak-settings.js'
-import { mergeSentences } from '../../report/steps.js'
+import { mergeMessages } from '../../report/steps.js'
 import type { Run } from '../run.js'
 
 const METRICS_MS = 3000
 
 export interface MemberEffects extends InForce {
   readonly member: string
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Message[]
 }
 
 interface Step {
@@ -83,18 +83,22 @@ export const checkSettingsInForce = (
  * not be checked.
  */
 export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
-  const sentences = (pick: (one: MemberEffects) => readonly string[]) =>
-    mergeSentences(effects.flatMap((one) => pick(one).map((text) => ofMember(one.member, text))))
-  const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`))
+  const merged = (pick: (one: MemberEffects) => readonly Message[]) =>
+    mergeMessages(effects.flatMap((one) => pick(one).map((text) => ofMember(one.member, text))))
+  const notes = merged(({ unchecked }) => unchecked.map((what) => `could not check ${what}`)).map(
+    renderMessage,
+  )
   for (const note of notes) ci.info(note)
   if (progress.verdict && notes.length > 0)
     progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] }
-  for (const warning of sentences(({ warnings }) => warnings)) ci.warning(warning)
+  for (const warning of merged(({ warnings }) => warnings)) ci.warning(warning)
   const failed = effects.filter(({ faults }) => faults.length > 0)
   if (failed.length === 0) return
   throw new Failure({
     what: 'a setting is not in effect',
-    why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
+    why: merged(({ faults }) => faults.map(({ problem }) => problem))
+      .map(renderMessage)
+      .join('; '),
     state: 'the changes were made, and every endpoint is healthy',
     next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
     kinds: kindsOf(failed.flatMap(({ faults }) => faults)),

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { reportName } from '../../ci/files.js'
 import type { Ci } from '../../ci/port.js'
 import { errorSentence } from '../../failure.js'
+import type { Message } from '../../message.js'
 import { limitedAnnotations } from '../../report/annotations.js'
 import { diagnosisLines } from '../../report/diagnosis.js'
 import { renderReportJson } from '../../report/json.js'
@@ -70,7 +71,7 @@ const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>)
 export interface LimitedCi {
   readonly ci: Ci
   /** All warnings, whether or not they got their own annotation. */
-  readonly warnings: readonly string[]
+  readonly warnings: readonly Message[]
   /** Shows the remaining messages as one annotation. Must be called last. */
   end(): void
 }

@@ -18,6 +18,7 @@ import { lockFilePath } from '../../host/lock.js'
 import type { RunFiles } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { turnMarkerPath } from '../../host/turn-marker.js'
+import { renderMessage } from '../../message.js'
 import { type InspectedHost, inspectMemberHost } from '../../observe/health/host-signals.js'
 import { readMemberJournal } from '../../observe/health/journal.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
@@ -55,7 +56,7 @@ const runningWarnings = (
   const risks = riskySettings(desired, { ...host, config }, !isOurs)
   const advice = [
     ...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
-    ...settingWarnings(settings ?? [], isInContainer),
+    ...settingWarnings(settings ?? [], isInContainer).map(renderMessage),
     ...(host.isUnconfined ? [sandboxWarning(isOurs, settings)] : []),
   ]
   const warnings = [
