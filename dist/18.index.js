@@ -1379,28 +1379,28 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */   SM: function() { return /* binding */ adoptedChange; },
 /* harmony export */   zG: function() { return /* binding */ settingsAfterRun; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49830);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(55640);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(99543);
-/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(29529);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
-/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(38451);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(80572);
-/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(39175);
-/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(99422);
-/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(58070);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16169);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(55640);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(9568);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+/* harmony import */ var _differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(99543);
+/* harmony import */ var _differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(29529);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
+/* harmony import */ var _state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(38451);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(80572);
+/* harmony import */ var _certificates_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(39175);
+/* harmony import */ var _lone_member_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(99422);
+/* harmony import */ var _remarks_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(58070);
 
 
 
@@ -1425,36 +1425,36 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 
 const planAskedAndUnaskedDropIns = (desired, member, host, runs) => {
 	const { layout, release, etcd } = desired;
-	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startOf */ .GH)(host);
-	const present = { folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .orOwnLayout */ .o4)(host) };
-	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
-	const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)(start, {
+	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
+	const present = { folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host) };
+	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
+	const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
 		...present,
 		version: release.version,
 		program: host.binaries.etcd?.version === release.version ? undefined : `${layout.binDir}/etcd`,
 		args: etcd.args,
-		peers: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) : undefined,
-		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_12__/* .tlsRequestFor */ .E8)(desired, host),
-		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
-		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
+		peers: desired.members.length === 1 ? (0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) : undefined,
+		tls: (0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_11__/* .tlsRequestFor */ .E8)(desired, host),
+		metricsUrls: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'metrics-urls') ? metricsUrls() : undefined,
+		localHttpListener: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, 'local-http-listener') ? etcd.localHttpListener : undefined,
 	});
-	return { asked, unasked: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)(start, { ...present, version: runs }) };
+	return { asked, unasked: (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, { ...present, version: runs }) };
 };
 const dropInFingerprint = ({ changes, findings, program }) => JSON.stringify([changes, findings, program]);
 const inputsAskForNewDropIn = (desired, { asked, unasked }) => dropInFingerprint(asked) !== dropInFingerprint(unasked) ||
 	// An upgrade that stopped after an intermediate release is undone by setting that release.
 	(asked.endsTemporaryFlag === true && desired.release.version !== '' && !desired.release.kept) ||
-	asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_18__/* .isGiven */ .qR)(desired, input));
+	asked.unmet.some((input) => input === 'etcd-args' ? desired.etcd.args.length > 0 : (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .isGiven */ .qR)(desired, input));
 const settingsAfterRun = (desired, member, host, runs) => {
 	const last = desired.tls && { tlsStep: desired.tls === 'only' ? 'close' : 'peers' };
 	const plans = planAskedAndUnaskedDropIns({ ...desired, ...last, release: { ...desired.release, version: runs } }, member, host, runs);
 	const files = inputsAskForNewDropIn(desired, plans) ? plans.asked.files : undefined;
-	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host);
+	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host);
 	if (files === undefined && running !== undefined)
 		return running.known;
-	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .startOf */ .GH)(host);
-	const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(desired.layout).dropIn);
-	return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_6__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
+	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
+	const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
+	return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
 		name,
 		value,
 	}));
@@ -1467,15 +1467,15 @@ const restartParts = ({ layout, release: { version } }, host, runs, dropIn) => {
 		parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`]);
 	if (dropIn?.files) {
 		const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
-		parts.set('unit', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
+		parts.set('unit', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
 	}
 	if (activeState !== 'active')
-		parts.set('process', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
+		parts.set('process', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
 	else if (installed === version && runs !== version)
 		parts.set('process', [`its binary is ${version}, which it does not run yet`]);
 	return parts;
 };
-const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(!hasMemberData, {
+const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(!hasMemberData, {
 	kind: 'data-missing',
 	problem: `holds no member data in ${layout.dataDir}`,
 	next: 'bring its disk back (is it mounted?)',
@@ -1483,28 +1483,28 @@ const adoptedDataFindings = ({ layout }, { hasMemberData }) => (0,_findings_js__
 const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved = [] }) => {
 	const { release } = desired;
 	const status = cluster?.statuses?.find((one) => one.member === member.name);
-	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_20__/* .servedVersion */ .aw)(host, cluster);
+	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_19__/* .servedVersion */ .aw)(host, cluster);
 	const { asked, unasked } = planAskedAndUnaskedDropIns(desired, member, host, version || release.version);
 	const keepsRelease = version === release.version && host.binaries.etcd?.version === version;
 	const dropIn = keepsRelease && !inputsAskForNewDropIn(desired, { asked, unasked }) ? undefined : asked;
 	const parts = restartParts(desired, host, version, dropIn);
-	const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE);
+	const relisted = moved.filter((one) => one.member.name === member.name).flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE);
 	if (relisted.length > 0)
 		parts.set('address', relisted);
-	const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_10__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .forceFlagFindings */ .ys)(desired, host)];
-	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .overrideRemarks */ .Wp)(host, version, dropIn ? undefined : unasked);
-	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_15__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
+	const pending = [...(0,_differences_pending_edits_js__WEBPACK_IMPORTED_MODULE_9__/* .pendingEditFindings */ .c2)(host), ...(0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .forceFlagFindings */ .ys)(desired, host)];
+	const remarks = (0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .overrideRemarks */ .Wp)(host, version, dropIn ? undefined : unasked);
+	const renewal = (0,_certificates_js__WEBPACK_IMPORTED_MODULE_14__/* .adoptedRenewal */ .Y)(desired, host, hosts, now);
 	const isActive = host.service.activeState === 'active';
 	// As in our own layout, a new pair brings back a member that waits for its peers, or one without a quorum.
 	const cutOff = renewal.renew.length > 0 &&
-		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .isCutOff */ .o7)(host, hosts, now) &&
+		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, hosts, now) &&
 		(host.process !== undefined || cluster === undefined);
 	if (!isActive && cutOff)
 		parts.delete('process');
 	if (!isActive && !cutOff && renewal.renew.length > 0)
 		parts.set('certificate', renewal.renew);
-	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__/* .snapshotTool */ .xz)(release.version);
-	const about = (text) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member.name, text);
+	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .snapshotTool */ .xz)(release.version);
+	const about = (message) => (0,_message_js__WEBPACK_IMPORTED_MODULE_20__/* .ofMember */ .mB)(member.name, message);
 	return {
 		member,
 		host,
@@ -1515,12 +1515,12 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 		version,
 		parts,
 		correct: [],
-		tools: (0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
+		tools: (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(keepsRelease && !release.kept && !host.binaries[tool], `there is no ${tool}`),
 		renew: parts.has('certificate') ? [] : renewal.renew,
 		findings: [
 			...adoptedDataFindings(desired, host),
-			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
-			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .layoutFindings */ .BE)(desired, host),
+			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, cluster),
+			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .layoutFindings */ .BE)(desired, host),
 			...renewal.findings,
 			...(dropIn?.findings ?? []),
 			...(parts.size > 0 ? pending : []),
@@ -1529,28 +1529,28 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 		override: { flags: asked.flags, config: dropIn?.files?.config },
 		rewritten: parts.has('unit'),
 		warnings: [
-			...pending.map(({ problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${problem}; ${next}`),
+			...pending.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
 			...remarks.warnings,
 			...renewal.warnings,
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(desired.members.length === 1 &&
-				(0,_lone_member_js__WEBPACK_IMPORTED_MODULE_16__/* .flagsForPeers */ ._)(member, host) !== undefined &&
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(desired.members.length === 1 &&
+				(0,_lone_member_js__WEBPACK_IMPORTED_MODULE_15__/* .flagsForPeers */ ._)(member, host) !== undefined &&
 				(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_21__/* .isPlainUrl */ .Aj)(member.peerUrl), `new members need it at ${member.peerUrl}, without TLS: let only them reach that port, or anyone can read and write all data`),
-			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_17__/* .adoptedUnitWarnings */ .hV)(desired, host),
+			...(0,_remarks_js__WEBPACK_IMPORTED_MODULE_16__/* .adoptedUnitWarnings */ .hV)(desired, host),
 		].map(about),
 		notes: [...remarks.notes, ...renewal.notes].map(about),
 	};
 };
 const overrideChanges = ({ member, adopted }, dropIn, config) => {
-	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout);
+	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const { unitText = '', config: copy } = adopted.override;
 	const change = (path, before, after) => ({
 		member,
 		path,
-		before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .sha256 */ .sc)(before),
-		after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .sha256 */ .sc)(after),
+		before: before && (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(before),
+		after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .sha256 */ .sc)(after),
 	});
 	return [
-		{ ...change(paths.dropIn, unitText, dropIn), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_11__/* .diffLines */ .Pp)(unitText, dropIn) },
+		{ ...change(paths.dropIn, unitText, dropIn), diff: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_10__/* .diffLines */ .Pp)(unitText, dropIn) },
 		...(config === undefined ? [] : [{ ...change(paths.config, copy?.lines ?? '', config), diff: [] }]),
 	];
 };
@@ -1605,17 +1605,17 @@ const isClosedToPeers = (members, observed) => members.length === 1 && members.e
 /* harmony export */   T3: function() { return /* binding */ refusalOfIncompleteAdopted; },
 /* harmony export */   s4: function() { return /* binding */ planContainers; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48992);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
-/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75480);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(9568);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
+/* harmony import */ var _locate_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75480);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(7234);
 
 
@@ -1637,7 +1637,7 @@ const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, isPod, 
 	? []
 	: {
 		kind: process ? 'runs-in-container' : 'container-stopped',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
 		problem: process ? `runs in ${describeContainerKind(isPod)}` : `${runBy} is stopped`,
 		next: process
 			? `change it with the tool that set it up; ${STILL_WORKS}`
@@ -1646,20 +1646,20 @@ const containerFindings = ({ hosts }) => hosts.flatMap(({ member, runBy, isPod, 
 const LOCATING = ['bin-dir', 'ca-dir', 'data-dir', 'client-port', 'peer-port'];
 const inputsAskingForChange = (desired, { hosts, cluster }) => {
 	const { release, certificates: { caPem }, } = desired;
-	const isOfOtherCa = ({ files: { serverCertificate: file } }) => file !== undefined && caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_1__/* .isTrustedBy */ .Z8)(file.text, caPem);
+	const isOfOtherCa = ({ files: { serverCertificate: file } }) => file !== undefined && caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_0__/* .isTrustedBy */ .Z8)(file.text, caPem);
 	const asks = {
 		version: release.version !== '' && cluster?.statuses?.some(({ version }) => version !== release.version),
-		hosts: cluster && (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_3__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
+		hosts: cluster && (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_2__/* .listMismatches */ .rx)(desired.members, cluster.members).length > 0,
 		'etcd-args': desired.etcd.args.length > 0,
 		'ca-cert': hosts.some(isOfOtherCa),
 		'force-new-cluster': desired.force,
 		'move-data': desired.moveData,
 		layout: desired.ownLayout,
-		tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .isPlainUrl */ .Aj)),
+		tls: desired.tls && desired.members.some(({ clientUrl, peerUrl }) => [clientUrl, peerUrl].some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isPlainUrl */ .Aj)),
 	};
 	return [
 		...Object.entries(asks).flatMap(([input, isAsked]) => (isAsked ? input : [])),
-		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .isGiven */ .qR)(desired, input) && !LOCATING.includes(input)),
+		..._cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .KEPT_INPUTS */ .fe.filter((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .isGiven */ .qR)(desired, input) && !LOCATING.includes(input)),
 	];
 };
 const planContainers = (asked, observed) => {
@@ -1670,21 +1670,21 @@ const planContainers = (asked, observed) => {
 	const versions = cluster?.statuses?.map(({ version }) => version) ?? [];
 	const inputs = inputsAskingForChange(asked, observed).map((input) => ({
 		kind: 'changes-container',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutInput */ .qj)(input),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutInput */ .qj)(input),
 		problem: 'asks for a change of the members',
 		next: 'make it match the cluster, or leave it out',
 	}));
-	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .refusalOfDivergence */ .SM)(observed);
+	const refusal = (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .refusalOfDivergence */ .SM)(observed);
 	if (refusal)
 		return { plan: refusal, desired: asked };
 	if (cluster === undefined || inputs.length > 0 || versions.length < hosts.length) {
 		const summary = 'this action neither changes nor starts members in containers';
-		return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: asked };
+		return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(summary, { findings: [...inputs, ...members] }), desired: asked };
 	}
 	const { clusterId } = cluster;
-	const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_9__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
+	const summary = `nothing to change: ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .clusterNamed */ .Q)(clusterId)} has ${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(hosts.length, 'member')} with etcd ${[...new Set(versions)].join(' and ')}`;
 	const warnings = hosts.flatMap(({ member, runBy, isPod }) => runBy
-		? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
+		? (0,_message_js__WEBPACK_IMPORTED_MODULE_9__/* .ofMember */ .mB)(member, `etcd runs in ${describeContainerKind(isPod)}, so deploy changes and renews nothing; ${STILL_WORKS}`)
 		: []);
 	return {
 		plan: { kind: 'ready', stages: [], units: [], clusterId, summary, warnings },
@@ -1693,10 +1693,10 @@ const planContainers = (asked, observed) => {
 };
 const refusalOfIncompleteAdopted = (desired, observed) => {
 	const hasData = observed.hosts.some(({ hasMemberData }) => hasMemberData);
-	const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
+	const findings = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap((member) => {
 		const { adopted, hasMemberData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_11__/* .hostOf */ .w4)(observed, member);
-		const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, member);
-		const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(member.name);
+		const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .layoutOf */ .aH)(desired, member);
+		const about = (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member.name);
 		if (adopted && !hasData) {
 			const problem = `has ${adopted.units[0]?.path}, and no data in ${layout.dataDir}`;
 			const next = 'bring its disk back (is it mounted?), or restore a snapshot; for a new cluster, uninstall that service first';
@@ -1709,15 +1709,15 @@ const refusalOfIncompleteAdopted = (desired, observed) => {
 			kind: 'adopted-without-unit',
 			about,
 			problem,
-			...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .allFitOwnLayout */ .Xg)(observed.hosts)
+			...(!(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .allFitOwnLayout */ .Xg)(observed.hosts)
 				? { next: 'correct its address in hosts, or restore its unit' }
 				: {
 					next: 'correct its address in hosts, or restore its unit; to change an address, first deploy with the old one and layout set to own',
-					advice: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .OWN_LAYOUT_FIRST */ .lZ,
+					advice: _plan_js__WEBPACK_IMPORTED_MODULE_3__/* .OWN_LAYOUT_FIRST */ .lZ,
 				}),
 		};
 	});
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blockedIfAny */ .mV)('the adopted cluster is incomplete', findings);
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blockedIfAny */ .mV)('the adopted cluster is incomplete', findings);
 };
 
 
@@ -2091,20 +2091,19 @@ const usesRequestedDirectories = (desired, member, settings) => {
 /* harmony export */   t9: function() { return /* binding */ peerNameOn; },
 /* harmony export */   zZ: function() { return /* binding */ nextNameStep; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(81199);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78332);
-/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(55409);
-/* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(60121);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
+/* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_present_members_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78332);
+/* harmony import */ var _step_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(55409);
+/* harmony import */ var _foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(60121);
 /*
  * The peer port tells members from clients by the members' common name. A member reads the allowed names only
  * at startup, but reads its certificate at each handshake. A new name therefore takes three steps: the
@@ -2124,25 +2123,24 @@ const usesRequestedDirectories = (desired, member, settings) => {
 
 
 
-
 const hostsOfMembers = (hosts) => hosts.filter(({ hasMemberData, process }) => hasMemberData || process !== undefined);
 const peerNameOn = ({ files }) => {
-	const subject = (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
-	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject);
+	const subject = (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(files.peerCertificate);
+	return subject && (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject);
 };
-const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) || []);
+const allowedOn = (host) => [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host)].flatMap((settings) => settings?.value(_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) || []);
 const isNameTurnedAway = (host, hosts) => {
 	const others = hostsOfMembers(hosts).filter(({ member }) => member !== host.member);
-	const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
-	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .peerCaOn */ .U$)(other));
+	const turnsAway = (other) => allowedOn(other).length > 0 && !allowedOn(other).some((one) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(one, peerNameOn(host) ?? ''));
+	const trusts = (other) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(host.files.peerCertificate?.text ?? '', (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .peerCaOn */ .U$)(other));
 	return others.every(turnsAway) && others.some(trusts);
 };
-const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) ?? '';
+const allowedBy = (desired) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)((0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_0__/* .memberFlags */ .mR)(desired, desired.members[0]), _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) ?? '';
 const withAllowed = (desired, value) => ({
 	...desired,
 	etcd: {
 		...desired.etcd,
-		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz, value }],
+		args: [...desired.etcd.args.filter(({ name }) => name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz), { name: _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz, value }],
 	},
 });
 const nextNameStep = (asked, { hosts, cluster }) => {
@@ -2154,28 +2152,28 @@ const nextNameStep = (asked, { hosts, cluster }) => {
 	const [inForce, atEnd] = [members.flatMap(allowedOn), allowedBy(asked)];
 	if (inForce.length === 0 && atEnd === '')
 		return undefined;
-	const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name));
+	const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
 	// A name that is turned away already is not let in for the sake of a step.
 	const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted);
-	const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .allowing */ .SL)([...atEnd.split(','), ...inUse, ...names]);
-	if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
-		const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(atEnd, name));
+	const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowing */ .SL)([...atEnd.split(','), ...inUse, ...names]);
+	if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
+		const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(atEnd, name));
 		return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) };
 	}
 	const subject = admittedSubject(asked, members, isAdmitted);
 	if (subject === undefined)
 		return undefined;
 	const waiting = { ...asked, certificates: { ...asked.certificates, subject } };
-	return { kind: 'admit', desired: withAllowed(waiting, meanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))) };
+	return { kind: 'admit', desired: withAllowed(waiting, meanwhile((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))) };
 };
 const admittedSubject = ({ certificates }, members, isAdmitted) => {
 	const present = members
 		.flatMap(({ files }) => files.peerCertificate ?? [])
-		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(text, ca.text)))
-		.map((file) => (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .subjectOfCertificate */ .Xz)(file) ?? [])
-		.filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_3__/* .checkSubject */ .jj)(subject).length === 0);
+		.filter(({ text }) => members.every(({ files: { ca } }) => ca === undefined || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_3__/* .isTrustedBy */ .Z8)(text, ca.text)))
+		.map((file) => (0,_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectOfCertificate */ .Xz)(file) ?? [])
+		.filter((subject) => isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject)) && (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_2__/* .checkSubject */ .jj)(subject).length === 0);
 	if (present[0])
-		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_7__/* .mostCommon */ .fA)(present, present[0]);
+		return (0,_state_present_members_js__WEBPACK_IMPORTED_MODULE_6__/* .mostCommon */ .fA)(present, present[0]);
 	const areAllLimited = members.length > 1 && members.every((host) => allowedOn(host).length > 0);
 	const name = areAllLimited ? allowedOn(members[0])[0]?.split(',').find(isAdmitted) : undefined;
 	const others = certificates.subject.filter(([attribute]) => attribute !== 'CN');
@@ -2184,13 +2182,13 @@ const admittedSubject = ({ certificates }, members, isAdmitted) => {
 const explainNameStep = (plan, { kind }, asked) => {
 	if (plan.kind === 'blocked')
 		return plan;
-	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(asked.certificates.subject));
-	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_12__/* .hasNoOwnWork */ .ts)(plan)) {
-		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz} that is not in their units`;
+	const name = describeName((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject));
+	if (kind === 'admit' && (0,_step_js__WEBPACK_IMPORTED_MODULE_11__/* .hasNoOwnWork */ .ts)(plan)) {
+		const problem = `has ${name}, which members reject because of a --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz} that is not in their units`;
 		const next = 'remove that setting (see systemctl cat of the service), or keep the present common name';
-		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .blocked */ .Z5)(NAMES_REFUSED, {
+		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(NAMES_REFUSED, {
 			findings: [
-				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
+				{ kind: 'peer-name-set-elsewhere', about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'), problem, next },
 			],
 		});
 	}
@@ -2202,7 +2200,8 @@ const explainNameStep = (plan, { kind }, asked) => {
 const describeName = (name) => (name === '' ? 'no common name' : `the common name ${name}`);
 const NAMES_REFUSED = 'the names in certificates do not match those that the peer port allows';
 const toAllow = (desired, value, purpose = '') => ({
-	next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`),
+	next: `set --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${value} in etcd-args${purpose}`,
+	setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	advice: {
 		set: {
 			'etcd-args': withAllowed(desired, value)
@@ -2215,55 +2214,56 @@ const OPENS = ', with nothing after the =, which lets every certificate of the C
 const peerNameFindings = (desired, { hosts }) => {
 	if (desired.layouts)
 		return theirPeerNameFindings(desired, hostsOfMembers(hosts));
-	const [allowed, name] = [allowedBy(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)];
+	const [allowed, name] = [allowedBy(desired), (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject)];
 	const isLeftToUs = !desired.etcd.args.some((flag) => flag.name.startsWith('peer-cert-allowed-'));
-	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
+	const canBeWritten = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .canBeAllowed */ .SU)(name) && !/\s/.test(name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, name), {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name), {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${allowed} the members would reject each other, because their certificates have ${describeName(name)}`,
 			...(canBeWritten ? toAllow(desired, name) : toAllow(desired, '', OPENS)),
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(desired.etcd.membersOnly === true && isLeftToUs && allowed === '', {
 			kind: 'peer-name-missing',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
 			problem: `has ${name === '' ? 'no common name' : 'a comma in its common name'}, so the peer port could no longer tell members from clients`,
 			...toAllow(desired, '', `${OPENS}; or give the subject a CN without a comma`),
 		}),
 	];
 };
 const theirPeerNameFindings = (desired, members) => {
-	const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz);
+	const given = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz);
 	const names = [...new Set(members.flatMap((host) => peerNameOn(host) ?? []))];
-	const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(given, name));
-	const next = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject);
-	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
-	const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .admitsName */ .i4)(allowed, next));
+	const refused = names.filter((name) => given !== undefined && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(given, name));
+	const next = (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(desired.certificates.subject);
+	const isRenamed = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'certificate-subject') && names.some((name) => name !== next);
+	const limit = [...members.flatMap(allowedOn), given ?? ''].find((allowed) => !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, next));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(refused.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(refused.length > 0, {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('etcd-args'),
-			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
-			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('etcd-args'),
+			problem: `with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${given} the members would reject each other, because their certificates have ${refused.map(describeName).join(' and ')}`,
+			next: `name every member's common name there, with commas between them (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later), or leave the flag out`,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isRenamed && limit !== undefined, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isRenamed && limit !== undefined, {
 			kind: 'peer-name-not-allowed',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('certificate-subject'),
-			problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
-			next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz], `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later)`),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('certificate-subject'),
+			problem: `has ${describeName(next)}, which members with --${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz}=${limit} reject`,
+			next: `first deploy without certificate-subject, and with the old and the new name in that flag in etcd-args (etcd ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later)`,
+			setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 		}),
 	];
 };
 const nameListFindings = (asked, target) => {
 	const { version } = target.release;
 	const allowed = target.layouts ? '' : allowedBy(target);
-	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(target.certificates.subject);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .takesNameList */ .wP)(version), {
+	const isList = allowed.includes(',') && allowed !== (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(target.certificates.subject);
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(isList && !(0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .takesNameList */ .wP)(version), {
 		kind: 'peer-name-list',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('version'),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('version'),
 		problem: `the peer port must allow several common names (${allowed}), and etcd ${version} takes only one`,
-		...toAllow(asked, '', `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
+		...toAllow(asked, '', `${OPENS}, and set it to the members' name in a deploy after that; or first upgrade to ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .NAME_LISTS_SINCE */ .DR} or later with the present certificate-subject`),
 	});
 };
 const clientNameFindings = (desired, { hosts }) => {
@@ -2271,14 +2271,15 @@ const clientNameFindings = (desired, { hosts }) => {
 	if (clients.length === 0)
 		return [];
 	const members = hostsOfMembers(hosts);
-	const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
+	const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
 	const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)];
-	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .singlesOut */ .Uu)(allowed, name)));
-	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
+	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .singlesOut */ .Uu)(allowed, name)));
+	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
 		kind: 'client-named-like-members',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('client-certificates'),
-		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .PASSES_FOR_MEMBER */ .ro}`,
-		next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
+		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .PASSES_FOR_MEMBER */ .ro}`,
+		next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
+		setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	}));
 };
 
@@ -2439,8 +2440,6 @@ __webpack_require__.d(__webpack_exports__, {
 var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/observed-host.ts
 var observed_host = __webpack_require__(49427);
 // EXTERNAL MODULE: ./src/cluster/observed.ts
@@ -2678,7 +2677,6 @@ var summary = __webpack_require__(66844);
 
 
 
-
 const onlyCutOffRenewal = (change) => ({
 	...change,
 	parts: new Map(),
@@ -2792,9 +2790,7 @@ const refusalOfRelease = (change) => {
 	const { desired, observed, releases, changes, rolling, release, staleAdvice } = change;
 	const advice = staleAdvice === undefined || desired.allowDowngrade ? '' : `${staleAdvice}; to downgrade anyway: `;
 	return (0,blocked/* blockedIfAny */.mV)('the members cannot be restarted with these inputs', [
-		...(release?.ok === false
-			? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: (0,member_sentence/* keepingFlags */.Nl) `${advice}${release.next}` })]
-			: []),
+		...(release?.ok === false ? [(0,release_upgrade/* releaseFinding */.Vj)({ ...release, next: `${advice}${release.next}` })] : []),
 		...(enablesDowngrade(change) ? (0,downgrade/* enablingFindings */.bO)(changes) : []),
 		...(goesBack(change) ? (0,downgrade/* untranslatedFlagFindings */.kN)(desired, changes) : []),
 		...(0,release_upgrade/* laterFindings */.pl)(desired, releases, observed),
@@ -2935,24 +2931,24 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony export */   f: function() { return /* binding */ memberChange; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
-/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(79863);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(80889);
-/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(30612);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(9568);
+/* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(69818);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52851);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(19180);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80889);
+/* harmony import */ var _differences_differences_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(30612);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(6784);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(7234);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(65644);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(80572);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(65644);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(80572);
 
 
 
@@ -2973,22 +2969,22 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 
 
 const memberChange = (desired, observed, member, context) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
 	const { release } = desired;
-	const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_16__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
-	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
-	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_13__/* .isAdopted */ .YP)(host)
-		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
+	const version = release.kept ? (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster) : release.version;
+	const forMember = { ...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__/* .desiredFor */ .ER)(desired, member), release: { ...release, version } };
+	const change = forMember.layout.adopted && (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .isAdopted */ .YP)(host)
+		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .adoptedChange */ .SM)(forMember, observed, member, host, context)
 		: changeInOurLayout(forMember, observed, member, context);
 	return release.kept ? { ...change, keepsVersion: true } : change;
 };
 const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
 	const moves = moved.filter((entry) => entry.member.name === member.name);
 	const status = observed.cluster?.statuses?.find((candidate) => candidate.member === member.name);
 	const active = host.service.activeState === 'active';
-	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
-	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_11__/* .differencesOf */ .g6)(desired, member, host, {
+	const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .unitForExistingMember */ .$9)(desired, member, host, observed.cluster);
+	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_10__/* .differencesOf */ .g6)(desired, member, host, {
 		phase: 'cluster',
 		unit,
 		now,
@@ -2998,7 +2994,7 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	const liveReasons = (...aspects) => matchingDetails(differences, 'nothing', aspects);
 	const reasons = liveReasons('certificate');
 	const isRefused = reasons.length > 0 &&
-		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
+		((0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .isCutOff */ .o7)(host, observed.hosts, now) || renewalCoversRejectedSources(desired, member, host));
 	const renewal = decideRenewal(desired, host, reasons, { trust, isRefused });
 	const cutOff = renewal.renew.length > 0 && isRefused;
 	// A process that waits for its peers needs no restart once they accept its certificate.
@@ -3006,13 +3002,13 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 	// Without a quorum, a member that has exited is started with its new pair, because nothing else can be done
 	// first. A member that moves gets the pair together with its new address.
 	const hasExited = cutOff && host.process === undefined && observed.cluster === undefined && moves.length === 0;
-	const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .atCurrentAddress */ .D2)(member, host);
+	const place = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .atCurrentAddress */ .D2)(member, host);
 	// A certificate for a new address cannot be verified at the old one, and may not cover it. So address and
 	// certificate change in one restart.
 	const canSwapWhileRunning = (active && place === member) || waits || hasExited;
-	const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .proxyReasons */ .qs)(desired, observed, member);
+	const links = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .proxyReasons */ .qs)(desired, observed, member);
 	const parts = new Map([
-		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_14__/* .movedReason */ .aE)],
+		['address', moves.flatMap(_state_moved_members_js__WEBPACK_IMPORTED_MODULE_13__/* .movedReason */ .aE)],
 		['release', restartReasons('release')],
 		['unit', restartReasons('unit')],
 		['ca', restartReasons('ca')],
@@ -3020,45 +3016,48 @@ const changeInOurLayout = (desired, observed, member, { trust, now, moved = [] }
 		['certificate', canSwapWhileRunning ? [] : renewal.renew],
 		['process', !active && canSwapWhileRunning ? [] : [...restartReasons('process', 'flags'), ...links]],
 	].filter(([, reasons]) => reasons.length > 0));
-	const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .environmentFindings */ .c9)(desired, member, host);
+	const inherited = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .environmentFindings */ .c9)(desired, member, host);
 	const restarts = parts.size > 0;
 	return {
 		member,
 		host,
-		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .isMemberDown */ .Rd)(observed, member),
+		down: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .isMemberDown */ .Rd)(observed, member),
 		cutOff: cutOff && canSwapWhileRunning,
 		leads: status?.isLeader ?? false,
-		mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
-		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_16__/* .servedVersion */ .aw)(host, observed.cluster),
+		mendsLinks: restarts ? (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .linksMendedBy */ .cQ)(desired, observed, member) : undefined,
+		version: (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_15__/* .servedVersion */ .aw)(host, observed.cluster),
 		parts,
 		correct: liveReasons('modes', 'directories', 'boot', 'unit'),
 		tools: liveReasons('tools'),
 		renew: canSwapWhileRunning ? renewal.renew : [],
 		findings: [
-			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
-			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_8__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
+			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .memberIdentityFindings */ .Bp)(desired, member, host, observed.cluster !== undefined || moves.length > 0),
+			...(0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_7__/* .foreignDataFindings */ .jJ)(desired, member, host, observed.cluster),
 			...renewal.findings,
 			...(restarts && inherited.length > 0 ? inherited : dropInFindings(host, restartReasons('flags'))),
 		],
 		unit,
 		rewritten: differences.some(({ aspect }) => aspect === 'unit'),
 		warnings: [
-			...(restarts ? [] : inherited).map(({ problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .keepingFlags */ .Nl) `${member.name} would not come back from its next restart: ${problem}; ${next}`),
-			...openUnitWarnings(desired, host).map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, warning)),
+			...(restarts ? [] : inherited).map(({ problem, next, setsFlags }) => ({
+				text: `${member.name} would not come back from its next restart: ${problem}; ${next}`,
+				setsFlags,
+			})),
+			...openUnitWarnings(desired, host).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, warning)),
 		],
-		notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, note)),
+		notes: [...renewal.notes, ...dropInNotes(host)].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, note)),
 	};
 };
 const openUnitWarnings = ({ layout }, { service }) => {
 	// The unit of a masked service is a link to /dev/null.
 	if (service.unit === undefined || service.loadState === 'masked')
 		return [];
-	const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .unitPath */ ._c)(layout)];
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_10__/* .giveToRootAdvice */ .l)(path)}`);
+	const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
-	const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .uncoveredSourceAddresses */ .$_)(host);
-	const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_4__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
+	const uncovered = (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_8__/* .uncoveredSourceAddresses */ .$_)(host);
+	const { ips } = (0,_pki_issue_js__WEBPACK_IMPORTED_MODULE_3__/* .memberCertificateRequest */ .vK)({ member, members, certificates }).sans;
 	return uncovered.length > 0 && uncovered.every((address) => ips.includes(address));
 };
 const matchingDetails = (differences, removedBy, aspects) => differences.flatMap((entry) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(entry.removedBy === removedBy && aspects.includes(entry.aspect), entry.detail));
@@ -3067,7 +3066,8 @@ const dropInFindings = ({ service: { dropIns = [], needsReload } }, flags) => dr
 	: flags.map((detail) => ({
 		kind: 'drop-in-sets-flags',
 		problem: `${detail}, which a restart would not change: ${dropIns.join(', ')} may set them`,
-		next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		next: `move what is set there to etcd-args, delete the file and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
+		setsFlags: [],
 	}));
 const dropInNotes = ({ service: { dropIns = [] } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(dropIns.length > 0, `${dropIns.join(', ')} changes its unit, and stays as it is`);
 const decideRenewal = ({ certificates }, { files: { serverCertificate: certificate } }, reasons, { trust: { mayRenew, remedy }, isRefused }) => {
@@ -3076,7 +3076,7 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 	const waits = certificates.caChange?.step === 'trust' && !isRefused;
 	if (mayRenew && !waits)
 		return { renew: reasons, notes: [], findings: [] };
-	const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
+	const lasts = !isRefused && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .isTrustedBy */ .Z8)(certificate?.text ?? '', certificates.caPem);
 	const until = waits
 		? 'until members get certificates from the new CA'
 		: 'in this run, and is renewed by the next';
@@ -3107,23 +3107,23 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony export */   qs: function() { return /* binding */ judgeReadiness; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16887);
-/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69818);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56622);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(81199);
-/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(80575);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19180);
-/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(51075);
-/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(68578);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(9568);
+/* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(69818);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(81199);
+/* harmony import */ var _checks_checks_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(80575);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(19180);
+/* harmony import */ var _checks_space_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(51075);
+/* harmony import */ var _downtime_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(68578);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(48720);
 
 
 
@@ -3145,28 +3145,28 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 const differentCaCause = ({ layout }, host, hosts) => {
 	const { files, process } = host;
 	const certificate = files.peerCertificate?.text ?? '';
-	const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
+	const trusts = (peer) => (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_5__/* .isTrustedBy */ .Z8)(certificate, peer.files.ca?.text ?? '');
 	const others = hosts.filter((other) => other !== host && other.files.ca !== undefined);
 	if (process === undefined || others.length === 0 || !trusts(host) || others.some(trusts))
 		return {};
 	return {
 		kind: 'different-ca',
 		problem: 'uses a different CA than all other members, so they reject each other',
-		next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
+		next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
 	};
 };
 const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .knownSettings */ .Xd)(host);
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host);
 	const rows = cluster?.members ?? offlineData.find((one) => one.member === member.name)?.members ?? [];
-	const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
-	const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_5__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(url));
+	const listed = rows.find((row) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, member.peerUrl))?.peerUrls ?? [];
+	const isServed = (url) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .urlsInEffect */ .bv)(settings ?? [], 'listen-peer-urls').some((own) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(own) === (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url));
 	return settings === undefined || listed.some(isServed) ? undefined : listed[0];
 };
 const peerSchemeCause = (observed, change, changes) => {
 	const url = listedWithOtherScheme(observed, change);
 	if (url === undefined || changes.filter((one) => listedWithOtherScheme(observed, one)).length < 2)
 		return {};
-	const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
+	const [scheme, how] = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .isPlainUrl */ .Aj)(url) ? ['http', 'with'] : ['https', 'without'];
 	return {
 		kind: 'peer-scheme-differs',
 		problem: `is listed at ${url}, but listens there ${how} TLS, so the other members cannot connect`,
@@ -3175,13 +3175,13 @@ const peerSchemeCause = (observed, change, changes) => {
 };
 const adviceToBringBack = (desired, { member, host: { service, process } }) => process !== undefined && ['active', 'activating'].includes(service.activeState)
 	? 'its service runs, so check its journal for why it does not reach the others, and start those that are stopped'
-	: `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
+	: `bring the members back first (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`})`;
 const judgeQuorum = (desired, observed, changes, rolling) => {
 	const { members, roll, health } = desired;
 	const { cluster, hosts, silent = [] } = observed;
-	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_3__/* .countVoters */ .Tu)(cluster.members) : members.length;
-	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .quorumOf */ .NI)(voters);
-	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_14__/* .faultTolerance */ .c8)(voters);
+	const voters = cluster ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .countVoters */ .Tu)(cluster.members) : members.length;
+	const quorum = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(voters);
+	const tolerance = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(voters);
 	const down = changes.filter((change) => change.down);
 	const renewing = changes.filter(({ renew, cutOff }) => renew.length > 0 && !cutOff);
 	const running = rolling.filter(({ host }) => host.service.activeState === 'active');
@@ -3205,19 +3205,19 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 			...(!held
 				? down.map((change) => ({
 					kind: 'no-quorum',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
+					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
 					problem: `${downClause(change)}, and ${voters - down.length} of ${voters} voters are up, fewer than the quorum of ${quorum}`,
 					down: true,
 					next: `${adviceToBringBack(desired, change)}; nothing is restarted, and no certificate replaced, until there is a quorum`,
-					...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
-					...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedSourceCause */ .di)(change.host),
+					...differentCaCause((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, change.member), change.host, hosts),
+					...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_9__/* .rejectedSourceCause */ .di)(change.host),
 					...peerSchemeCause(observed, change, changes),
 				}))
 				: []),
 			...(tolerance > 0 && held && running.some((change) => !change.down)
 				? waiting.map((change) => ({
 					kind: 'restart-while-member-down',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
+					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
 					problem: `${downClause(change)}, and no member is restarted while another one is down`,
 					next: 'check its journal and bring it back first',
 					down: true,
@@ -3228,13 +3228,13 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 					.filter((change) => change.renew.length === 0 || down.length > 1)
 					.map((change) => ({
 					kind: 'renewal-while-member-down',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(change.member.name),
+					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(change.member.name),
 					problem: `${downClause(change)}, and no certificate is replaced while another member is down`,
 					next: 'check its journal and bring it back first',
 					down: true,
 				}))
 				: []),
-			...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_12__/* .downtimeFindings */ .C)(roll, {
+			...(0,_downtime_js__WEBPACK_IMPORTED_MODULE_11__/* .downtimeFindings */ .C)(roll, {
 				members: running.map(({ member }) => member.name),
 				voters,
 				cause: 'must be restarted',
@@ -3244,10 +3244,10 @@ const judgeQuorum = (desired, observed, changes, rolling) => {
 };
 const describeDowntime = ({ voters, quorum, tolerance }, restarts, { timeoutMs }) => {
 	if (tolerance > 0)
-		return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
+		return `${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, 1 down at a time, quorum ${quorum} held`;
 	const times = restarts === 1 ? 'once, for' : `${restarts} times, each time for`;
-	return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_16__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
-		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_7__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
+	return (`${(0,_text_js__WEBPACK_IMPORTED_MODULE_15__/* .count */ .U9)(voters, 'voter')}, quorum ${quorum}: writes stop ${times} as long as a restart takes: some seconds, more if the ` +
+		`database is large, and up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_6__/* .formatDuration */ .a3)(timeoutMs)} (health-timeout) more if the member does not come up and is rolled back`);
 };
 const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
 	const restarts = changes.some(({ parts }) => parts.size > 0);
@@ -3255,33 +3255,33 @@ const judgeReadiness = (desired, observed, changes, { snapshotOn, rolls }) => {
 		change,
 		planned: { ...plannedWork(desired, observed, change, change === snapshotOn), rolls },
 	}));
-	const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed);
+	const cluster = (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartFindings */ .Es)(desired, observed);
 	return {
 		findings: [
-			...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .checkHost */ .RC)(planned))),
+			...hosts.flatMap(({ change: { member }, planned }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_12__/* .aboutMembers */ .zp)(member.name), (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .checkHost */ .RC)(planned))),
 			...(restarts ? cluster : []),
 		],
 		notes: [
 			...(restarts
 				? []
-				: cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_8__/* .describeFinding */ .jb)(finding)}`)),
+				: cluster.map((finding) => `no member can be restarted until this is fixed: ${(0,_blocked_js__WEBPACK_IMPORTED_MODULE_7__/* .describeFinding */ .jb)(finding)}`)),
 			...hosts.flatMap(({ change: { member, host }, planned }) => [
-				...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartNotes */ .Lv)(planned).map((problem) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, `${problem}, which would block a restart of its member`)),
-				...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_11__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .layoutOf */ .aH)(desired, member)),
+				...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_8__/* .restartNotes */ .Lv)(planned).map((problem) => (0,_message_js__WEBPACK_IMPORTED_MODULE_17__/* .ofMember */ .mB)(member.name, `${problem}, which would block a restart of its member`)),
+				...(0,_checks_space_js__WEBPACK_IMPORTED_MODULE_10__/* .storageNotes */ .TA)(host, (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member)),
 			]),
 		],
 	};
 };
 const plannedWork = (desired, observed, { member, host, parts, tools, renew, correct }, isSnapshotTaken) => {
 	const works = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(parts.size > 0, 'restart'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(renew.length > 0, 'renew'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(correct.length > 0, 'correct'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.size > 0, 'restart'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(parts.has('release') || tools.length > 0, 'install'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(renew.length > 0, 'renew'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_16__/* .when */ .z)(correct.length > 0, 'correct'),
 	];
 	const dbSize = observed.cluster?.statuses?.find((status) => status.member === member.name)?.dbSize ?? 0;
 	return {
-		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__/* .desiredFor */ .ER)(desired, member),
+		desired: (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member),
 		observed,
 		host,
 		works: new Set(works),
@@ -3565,6 +3565,7 @@ const alarmFindings = (cluster) => {
 			about: names.length === 0 ? _plan_js__WEBPACK_IMPORTED_MODULE_1__/* .ABOUT_CLUSTER */ .Dw : (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(...names),
 			problem: `has raised ${(0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .describeAlarm */ .Dd)(entry)}`,
 			next,
+			setsFlags: (0,_cluster_status_alarms_js__WEBPACK_IMPORTED_MODULE_0__/* .flagsInAlarmAdvice */ .sF)(entry.alarm),
 			...(nextRun && { advice: { ...nextRun, isFirst: true } }),
 		});
 	});
@@ -3919,7 +3920,7 @@ const quotaFindings = (desired, cluster) => (cluster?.statuses ?? []).flatMap(({
 		kind: 'near-quota',
 		about: (0,plan/* aboutMembers */.zp)(member),
 		problem: `its database holds ${(0,sizes/* shortSize */.Q$)(dbSize)}, 80 % or more of the quota of ${(0,sizes/* shortSize */.Q$)(quota)}`,
-		next: sizes/* NEAR_QUOTA_ADVICE */.zx,
+		...sizes/* NEAR_QUOTA_ADVICE */.zx,
 	});
 });
 const CLOCK_ADVICE = 'synchronise both clocks (NTP)';
@@ -4524,11 +4525,11 @@ const oldDataAdvice = ({ oldData = [], dataDir, walDir }, layout, full) => {
 /* harmony export */ });
 /* unused harmony export spaceNeeds */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
-/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(14790);
-/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95064);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
+/* harmony import */ var _old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(14790);
+/* harmony import */ var _unmounted_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(95064);
 
 
 
@@ -4567,7 +4568,7 @@ const spaceNeeds = (planned) => {
 		...place("the action's state directory", host.stateDir, does('bootstrap', 'restart'), small),
 		...place(layout.dataDir, host.dataDir, usesData, logIsInDataDir ? data + log : data, dataFiles, logIsInDataDir ? why : ''),
 		...place(layout.walDir, host.walDir, usesData, log, dataFiles, why),
-		...place(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
+		...place(snapshot.dir, host.snapshotDir, snapshotOf !== undefined, (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .spaceForSnapshot */ .QR)(snapshotOf ?? 0, snapshot.verify) + (snapshotOf ?? 0) * (rolls - 1), 2, whySnapshotNeedsSpace(planned)),
 	];
 };
 const whySnapshotNeedsSpace = ({ works, desired: { snapshot }, rolls = 1 }) => {
@@ -4594,7 +4595,7 @@ const spaceCheck = {
 		return [
 			...places.filter(({ fact }) => !fact.writable).map((need) => unwritableFinding(planned.desired, need)),
 			...byFileSystem(places.filter(({ fact }) => fact.writable)).flatMap((needs) => {
-				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_4__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
+				const advice = (0,_old_data_advice_js__WEBPACK_IMPORTED_MODULE_3__/* .oldDataAdvice */ .s)(planned.host, planned.desired.layout, needs[0].fact);
 				return shortageFindings(needs).map((finding) => ({ ...finding, next: `${finding.next}${advice}` }));
 			}),
 		].map((finding) => ({ ...finding, ...down }));
@@ -4672,7 +4673,7 @@ const joinWithAnd = (paths) => `${paths.slice(0, -1).join(', ')} and ${paths.at(
 const noexecCheck = {
 	name: 'bin-dir can be executed from',
 	stops: ['bootstrap', 'restart', 'start', 'install'],
-	find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(binDir.mount?.noexec, {
+	find: ({ desired: { layout }, host: { binDir } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(binDir.mount?.noexec, {
 		kind: 'noexec',
 		problem: `${layout.binDir} is on a file system that is mounted noexec (${binDir.mount?.point}), and no binary can be started there`,
 		next: `mount it without noexec, now (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `mount -o remount,exec ${binDir.mount?.point ?? ''}`}) and in /etc/fstab, or choose another bin-dir`,
@@ -4681,12 +4682,12 @@ const noexecCheck = {
 const mountCheck = {
 	name: 'disks are mounted',
 	stops: ['bootstrap', 'start'],
-	find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_3__/* .unmountedDataDisk */ .r)(point, "the member's data")),
+	find: ({ host: { unmounted = [] } }) => unmounted.map((point) => (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDataDisk */ .r)(point, "the member's data")),
 };
 const snapshotMountCheck = {
 	name: 'the disk for snapshots is mounted',
 	stops: spaceCheck.stops,
-	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_5__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_3__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
+	find: ({ host: { snapshotDir: { unmounted: point = '' } = {} }, snapshotOf }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(point !== '' && snapshotOf !== undefined, (0,_unmounted_js__WEBPACK_IMPORTED_MODULE_2__/* .unmountedDisk */ .v)(point, ', or choose another snapshot-dir')),
 };
 const IN_MEMORY = /^(?:tmpfs|ramfs)$/;
 const OVER_NETWORK = /^(?:nfs\d?|cifs|smb\d?|smbfs|9p|ceph|afs|lustre|glusterfs|gfs2|ocfs2|fuse\.(?:glusterfs|ceph|sshfs|s3fs|rclone))$/;
@@ -4698,11 +4699,11 @@ const storageNotes = (host, { dataDir, walDir }) => [
 		return [];
 	if (IN_MEMORY.test(mount.type))
 		return [
-			(0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`),
+			(0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}, in memory: the member's data is lost when the host restarts`),
 		];
 	return OVER_NETWORK.test(mount.type)
 		? [
-			(0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`),
+			(0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(host.member, `${path} is on ${mount.type}: etcd waits for its disk at every write, and storage over a network is slow and fails when the network does`),
 		]
 		: [];
 });
@@ -4976,11 +4977,11 @@ const backupWarnings = ({ hosts, silent = [] }, { alarms = [], statuses = [] }) 
 /* harmony export */   P: function() { return /* binding */ planOldDataRemoval; }
 /* harmony export */ });
 /* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
-/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56622);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
+/* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 
 
 
@@ -4989,7 +4990,7 @@ const backupWarnings = ({ hosts, silent = [] }, { alarms = [], statuses = [] }) 
 
 const chooseOldData = (found, { folder, member }) => {
 	const refuse = (why, next) => {
-		throw new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({ what: `cannot restore from ${folder}`, why, next });
+		throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: `cannot restore from ${folder}`, why, next });
 	};
 	const listed = member === undefined ? found : found.filter((one) => one.member === member);
 	const named = listed.filter(({ name, path }) => folder === name || folder === path);
@@ -5030,13 +5031,13 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 		return { removals: [], warnings: [`remove-old-data deletes nothing, because ${reason}`] };
 	const removals = Object.entries(services).flatMap(([member, serviceName]) => {
 		const own = expired.filter((one) => one.member === member && !one.isShared);
-		const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(own.reduce((sum, one) => sum + one.size, 0));
-		const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .count */ .U9)(own.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(maxAgeMs)} ago`;
+		const size = (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .inMebibytes */ .Ko)(own.reduce((sum, one) => sum + one.size, 0));
+		const reason = `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .count */ .U9)(own.length, 'folder')} with ${size}, renamed more than ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatAge */ .nV)(maxAgeMs)} ago`;
 		return own.length === 0 ? [] : { member, serviceName, paths: own.map(({ path }) => path).sort(), reason };
 	});
 	const warnings = expired
 		.filter(({ isShared }) => isShared)
-		.map(({ member, path }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .visibleLine */ .P8)(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`));
+		.map(({ member, path }) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(member, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_4__/* .visibleLine */ .P8)(path)} stays, because another service has used that directory too; remove it manually if nobody needs it`));
 	return { removals, warnings };
 };
 
@@ -5725,8 +5726,6 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/releases/upgrade-flags.ts
 var upgrade_flags = __webpack_require__(75127);
 // EXTERNAL MODULE: ./src/etcd/settings/peer-names.ts
@@ -5746,29 +5745,31 @@ var state_adopted = __webpack_require__(56266);
 
 
 
-
 const withRecordedArgs = (plan, asked, { hosts }) => {
 	if (asked.etcd.args.length > 0 || asked.ownLayout)
 		return plan;
 	const recorded = hosts
 		.filter(state_adopted/* isAdopted */.YP)
 		.flatMap((host) => (0,drop_in_text/* readDropIn */.zO)((0,state_adopted/* startOf */.GH)(host).units.find(foreign_start/* isOurOverrideFile */.bA)?.text ?? '').args ?? []);
-	const complete = (advice) => {
-		const advised = (0,member_sentence/* partsOf */.CI)(advice).flags;
+	const complete = (advice, setsFlags) => {
 		const others = recorded
-			.filter(({ name }) => advised?.includes(name) === false)
+			.filter(({ name }) => setsFlags?.includes(name) === false)
 			.map(({ name, value }) => `--${name}=${(0,settings_hidden/* redactValue */.FI)(`--${name}`, value)}`);
 		if (others.length === 0)
 			return advice;
 		const list = [...new Set(others)].join(' and ');
-		return (0,member_sentence/* withClause */.YV)(advice, `etcd-args replaces the flags of the earlier run, so also list ${list}`);
+		return `${advice}; etcd-args replaces the flags of the earlier run, so also list ${list}`;
 	};
 	if (plan.kind === 'blocked')
 		return {
 			...plan,
-			findings: plan.findings.map((finding) => ({ ...finding, next: complete(finding.next) })),
+			findings: plan.findings.map((finding) => ({
+				...finding,
+				next: complete(finding.next, finding.setsFlags),
+			})),
 		};
-	const inWarnings = (step) => step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(complete) };
+	const inWarning = (warning) => typeof warning === 'string' ? warning : { ...warning, text: complete(warning.text, warning.setsFlags) };
+	const inWarnings = (step) => step.warnings === undefined ? step : { ...step, warnings: step.warnings.map(inWarning) };
 	return { ...inWarnings(plan), ...(plan.steps && { steps: plan.steps.map(inWarnings) }) };
 };
 
@@ -6861,6 +6862,8 @@ var cluster_observed = __webpack_require__(96556);
 var sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/plan/checks/alarms.ts
 var alarms = __webpack_require__(86439);
 // EXTERNAL MODULE: ./src/plan/checks/database.ts
@@ -7035,20 +7038,23 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 	];
 };
 const spaceOfMember = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
-const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceOfMember(observed, member), (0,member_sentence/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
+const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceOfMember(observed, member), (0,message/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
 const stillFullWarnings = ({ defrag }, observed, members) => {
 	const full = (0,risks/* fullDatabases */.MA)(observed);
 	const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member));
 	const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
 	const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
 	const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* ANY_GAIN_SHARE */.fj) * dbSize;
-	const next = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
-		? `run the defrag operation with defrag-threshold: ${sizes/* ANY_GAIN */.zt}`
+	const { next, setsFlags } = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
+		? { next: `run the defrag operation with defrag-threshold: ${sizes/* ANY_GAIN */.zt}`, setsFlags: undefined }
 		: sizes/* NEAR_QUOTA_ADVICE */.zx;
 	const unused = defrag.recoverSpace
 		? '; recover-space deletes history only once the alarm NOSPACE is raised'
 		: '';
-	return (0,plan_findings/* when */.z)(left.length > 0, (0,member_sentence/* keepingFlags */.Nl) `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`);
+	return (0,plan_findings/* when */.z)(left.length > 0, {
+		text: `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+		setsFlags,
+	});
 };
 const planDefrag = (desired, observed) => {
 	const { cluster, hosts } = observed;
@@ -7214,7 +7220,7 @@ const turnFindings = (desired, observed, names, now) => {
 			kind: 'near-quota',
 			about: (0,plan_plan/* aboutMembers */.zp)(name),
 			problem: 'its database holds 80 % or more of its quota',
-			next: sizes/* NEAR_QUOTA_ADVICE */.zx,
+			...sizes/* NEAR_QUOTA_ADVICE */.zx,
 		})),
 		...(obstacle
 			? [
@@ -7249,12 +7255,12 @@ const restartRemarks = (desired, observed, turns) => {
 			...spared.flatMap((facts) => {
 				const [note, { member, need }] = [(0,restart_turns/* recentNote */.an)(facts), facts];
 				if (note?.hadEffect)
-					return (0,member_sentence/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, note.ageMs))} ago, in a run that did not finish`);
-				return need?.answer === 'no' ? (0,member_sentence/* ofMember */.mB)(member, `needs no reboot: ${need.reason}`) : [];
+					return (0,message/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, note.ageMs))} ago, in a run that did not finish`);
+				return need?.answer === 'no' ? (0,message/* ofMember */.mB)(member, `needs no reboot: ${need.reason}`) : [];
 			}),
 			...inTurn.flatMap((host) => {
 				const change = (0,restart_turns/* pendingRelease */.J4)(observed, host);
-				return change ? (0,member_sentence/* ofMember */.mB)(host.member, `runs etcd ${change.from}, and will start as ${change.to}`) : [];
+				return change ? (0,message/* ofMember */.mB)(host.member, `runs etcd ${change.from}, and will start as ${change.to}`) : [];
 			}),
 			...(reboot ? [] : edited),
 		],
@@ -7265,7 +7271,7 @@ const restartRemarks = (desired, observed, turns) => {
 			...observed.hosts
 				.map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
 				.flatMap(({ member, stillDown }) => stillDown
-				? (0,member_sentence/* ofMember */.mB)(member, `these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`)
+				? (0,message/* ofMember */.mB)(member, `these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`)
 				: []),
 			...neighbours.flatMap(({ warnings }) => warnings),
 			...(obstacle ? [(0,raft_snapshots/* describeSnapshotObstacle */.to)(owed, obstacle)] : []),
@@ -8301,7 +8307,7 @@ const withStuckMembers = (plan, desired, observed) => {
 	const isCertain = deleted.length > 0 || frozen.some(({ process }) => process?.suspended);
 	return plan.stages.length === 0 && isCertain
 		? (0,blocked/* blocked */.Z5)('the cluster matches the inputs, but has a problem that deploy does not fix', { findings })
-		: { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(blocked/* describeFinding */.jb)] };
+		: { ...plan, warnings: [...(plan.warnings ?? []), ...findings.map(blocked/* findingAsMessage */.ZC)] };
 };
 const frozenMemberFinding = (desired, observed, host) => ({
 	kind: 'member-down',
@@ -8341,7 +8347,6 @@ var differences = __webpack_require__(52851);
 
 
 
-
 const LIMITS = [peer_names/* ALLOWED_CN */.Dz, peer_names/* ALLOWED_HOSTNAME */.H1];
 const openPeerPortWarnings = (desired, observed) => {
 	const hasUsers = observed.hasUsers === true || desired.etcdUser !== undefined || desired.users !== undefined;
@@ -8349,7 +8354,10 @@ const openPeerPortWarnings = (desired, observed) => {
 		return [];
 	const name = nameToAllow(desired, observed);
 	// `etcd-args` takes no blanks.
-	return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), (0,member_sentence/* settingFlags */.KB)([peer_names/* ALLOWED_CN */.Dz], `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`));
+	return (0,plan_findings/* when */.z)((0,peer_names/* canBeAllowed */.SU)(name) && !/\s/.test(name), {
+		text: `a client's certificate is accepted as a member's at the peer port, where etcd's users and roles do not apply; add --${peer_names/* ALLOWED_CN */.Dz}=${name} to etcd-args, which restarts the members one at a time`,
+		setsFlags: [peer_names/* ALLOWED_CN */.Dz],
+	});
 };
 const nameToAllow = (desired, { hosts }) => {
 	const members = hosts
@@ -8414,7 +8422,7 @@ const weaknessesOfMember = (desired, observed, member) => {
 const withWeaknesses = (plan, desired, observed) => {
 	if (desired.operation !== 'deploy')
 		return plan;
-	const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => (0,member_sentence/* ofMember */.mB)(member.name, text)));
+	const ofMembers = desired.members.flatMap((member) => weaknessesOfMember((0,cluster_desired/* desiredFor */.ER)(desired, member), observed, member).map((text) => (0,message/* ofMember */.mB)(member.name, text)));
 	const warnings = [
 		...ofMembers,
 		...openPeerPortWarnings(desired, observed),
@@ -8428,7 +8436,6 @@ const withWeaknesses = (plan, desired, observed) => {
  * Plans a whole run: plan a step (phases.ts), forecast the observed state after it (steps/forecast.ts),
  * and plan again until nothing is left. A forecast never blocks a repair.
  */
-
 
 
 
@@ -8549,7 +8556,10 @@ const withExpectedRefusal = (plan, { summary, findings }) => ({
 	openEnd: `the next step will probably be refused (${summary})`,
 	warnings: [
 		...(plan.warnings ?? []),
-		...findings.map((finding) => (0,member_sentence/* keepingFlags */.Nl) `the run will probably stop after the repair: ${(0,blocked/* describeFinding */.jb)(finding)}`),
+		...findings.map((finding) => ({
+			text: `the run will probably stop after the repair: ${(0,blocked/* describeFinding */.jb)(finding)}`,
+			setsFlags: finding.setsFlags,
+		})),
 	],
 });
 const refusalOfLaterStep = (refusal, before) => ({
@@ -11746,14 +11756,14 @@ const rolledChanges = (plan, observed, member) => {
 /* harmony export */ });
 /* unused harmony export unwantedServicesFile */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
-/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(95969);
-/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13817);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(95969);
+/* harmony import */ var _warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(13817);
 
 
 
@@ -11767,14 +11777,14 @@ const otherEtcdUnits = ({ foreignEtcd }) => [
 	...new Set(foreignEtcd.flatMap(({ unit, container, byHand }) => unit.endsWith('.service') && container === undefined && !byHand ? unit : [])),
 ];
 const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
-	const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_6__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
+	const shared = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(boots, ({ bootId }) => bootId)
 		.map((alike) => hosts.flatMap(({ member }) => (alike.some((one) => one.member === member) ? member : [])))
 		.filter((names) => names.length > 1 && names.some((name) => rebooted.includes(name)));
 	const affected = hosts.filter(({ member }) => rebooted.includes(member)).flatMap(otherEtcdUnits);
 	return [
 		...shared.sort().map((names) => ({
 			kind: 'members-share-host',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(...names),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(...names),
 			problem: 'have the same boot ID, so one reboot would stop them together',
 			next: 'give each member a machine of its own, or use the restart operation',
 		})),
@@ -11782,34 +11792,34 @@ const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
 			.filter(({ name, enabled }) => enabled && affected.includes(name))
 			.map(({ name }) => ({
 			kind: 'other-cluster-member-down',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(member),
-			problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(member),
+			problem: `${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)([name])} is down there, and its cluster would lose a further member with a reboot`,
 			next: 'start it, or disable it if it is no longer a member',
 		}))),
 	];
 };
-const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
+const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
 const adviceOnServicesDown = (serviceName) => `read the journal of each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `echo UNIT >>${unwantedServicesFile(serviceName)}`}`;
 const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
 const strandedServiceFindings = ({ roll }, host, { services }) => {
 	const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
 		kind: 'service-not-enabled',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(host.member),
-		problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(units)}`,
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
+		problem: `these services run, and would not come back, because they are not enabled: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`,
 		next: `enable each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable UNIT`}), or stop it if it is not wanted, or start it in after-member`,
 	});
 };
 const downServiceFindings = (desired, observed) => observed.hosts.flatMap((host) => {
-	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .bootFactsOf */ .Js)(observed, host.member);
-	const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .recentNote */ .an)(facts) !== undefined &&
+	const facts = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .bootFactsOf */ .Js)(observed, host.member);
+	const mayComeBack = (unit, state) => (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .recentNote */ .an)(facts) !== undefined &&
 		(state === 'activating' || desired.roll.afterMember !== '' || isStartedByRun(host, unit));
 	const down = (facts.stillDown ?? []).filter(({ unit, state }) => !mayComeBack(unit, state));
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(down.length > 0, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(down.length > 0, {
 		kind: 'service-down',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .aboutMembers */ .zp)(host.member),
-		problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
-		next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(host.member),
+		problem: `these services ran before its reboot, and are still down: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(down.map(({ unit }) => unit))}`,
+		next: adviceOnServicesDown((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .layoutOf */ .aH)(desired, { name: host.member }).serviceName),
 	});
 });
 const neighbourRemarks = (host, { services }) => {
@@ -11818,7 +11828,7 @@ const neighbourRemarks = (host, { services }) => {
 	const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
 	const say = (start, words) => {
 		const units = others.flatMap((one) => (one.start === start ? one.unit : []));
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(units.length > 0, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(units)}`));
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member, `${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`));
 	};
 	const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
 	return {
@@ -11826,7 +11836,7 @@ const neighbourRemarks = (host, { services }) => {
 		warnings: [
 			...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
 			...say('transient', 'these services end with the reboot, and nothing starts them again'),
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcds.length > 0, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_5__/* .listUnits */ .EN)(etcds)}`)),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(etcds.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member, `another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`)),
 		],
 	};
 };
@@ -12482,14 +12492,14 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 /* harmony export */   jR: function() { return /* binding */ obsoleteFiles; },
 /* harmony export */   oO: function() { return /* binding */ withoutOldUnit; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(39876);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(68763);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(9568);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
+/* harmony import */ var _current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
 
 
 
@@ -12499,35 +12509,35 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 
 
 const hasOtherPlaces = (unitText, layout) => {
-	const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(unitText);
+	const { binDir, caDir, serviceUser, hasOurNames } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .inputsFromUnit */ .Ae)(unitText);
 	// A unit that was damaged by hand is rewritten by an ordinary restart.
-	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
+	const isIntact = (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(unitText) && hasOurNames && binDir !== undefined;
 	return (isIntact && (binDir !== layout.binDir || caDir !== layout.caDir || serviceUser !== layout.serviceUser));
 };
 const staysOurs = ({ layout, ownLayout }, { units, serviceName }) => {
 	const text = units[0]?.unitText ?? '';
-	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout))));
+	return ((0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .isOurUnit */ .ru)(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout))));
 };
-const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
+const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
 	(key === 'Environment' && value.includes('ETCD_')));
-const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)}.d/`));
+const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
 const obsoleteFiles = (host, to) => {
 	const { adopted } = host;
 	const { layout, override } = adopted;
-	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'etcd-deploy')
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout));
+	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
 	return [
 		...localDropIns(adopted)
 			.filter(setsStart)
 			.map(({ path }) => path),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
 		...(override.config === undefined ? [] : [override.config.path]),
 	];
 };
 const withoutOldUnit = (host, to) => {
 	const gone = [
 		...obsoleteFiles(host, to),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'other-tool', host.adopted.units[0]?.path),
 	];
 	const given = (host.environment?.given ?? []).filter(({ file = '', by = '' }) => !gone.includes(file) && !gone.includes(by));
 	const dropIns = (host.service.dropIns ?? []).filter((path) => !gone.includes(path));
@@ -12535,20 +12545,20 @@ const withoutOldUnit = (host, to) => {
 };
 const REPLACED = /^(?:User|Group|Environment(?:File)?|NotifyAccess|PermissionsStartOnly|Alias|Conflicts|StartLimit\w+)$/;
 const oldUnitWarnings = (host, to, unit) => {
-	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_6__/* .managerOf */ .dM)(host) === 'etcd-deploy')
+	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
 		return [];
 	const { adopted } = host;
 	const files = adopted.units.filter(({ path }, index) => index === 0 || obsoleteFiles(host, to).includes(path));
-	const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(text).map(({ key }) => key);
-	const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
+	const keysIn = (text) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(text).map(({ key }) => key);
+	const variablesOf = ({ environment = { given: [] } }) => (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .nextStartVariables */ .fZ)(environment).map(({ name }) => name);
 	const kept = [...keysIn(unit), ...variablesOf(withoutOldUnit(host, to))];
 	const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
-		adopted.units[0]?.path === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(to)
-			? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
+		adopted.units[0]?.path === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
+			? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
 			: `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
-	].map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(host.member, warning));
+	].map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_7__/* .ofMember */ .mB)(host.member, warning));
 };
 
 
@@ -13543,8 +13553,6 @@ __webpack_require__.d(__webpack_exports__, {
 var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/desired.ts
 var cluster_desired = __webpack_require__(90672);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
@@ -13553,6 +13561,8 @@ var in_force = __webpack_require__(87357);
 var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
 var settings_tls = __webpack_require__(16887);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
@@ -13714,7 +13724,7 @@ const planTlsStep = (reached, observed, step, now) => {
 	const restarted = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const clientEffects = hostsToSecure(desired, observed)
 		.filter(({ member }) => restarted.includes(member))
-		.flatMap((host) => effectsOnClients(desired, host).map((effect) => (0,member_sentence/* ofMember */.mB)(host.member, effect)));
+		.flatMap((host) => effectsOnClients(desired, host).map((effect) => (0,message/* ofMember */.mB)(host.member, effect)));
 	const summary = (0,plan_plan/* summaryOf */.YG)(plan.clusterId, `restart ${(0,src_text/* count */.U9)(restarted.length, 'member')} ${PURPOSES[step]}`);
 	return { desired, plan: { ...plan, ...summary, ...(clientEffects.length > 0 && { clientEffects }) } };
 };
@@ -14675,10 +14685,10 @@ const withoutComparedPasswords = (observed) => {
 /* harmony export */ });
 /* unused harmony export idleDependentWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(9568);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77913);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(74445);
 
 
 
@@ -14699,23 +14709,23 @@ const STARTING = [
 ];
 const stoppedForGood = (stages) => {
 	// A restore also switches the hosts that leave, but its verdict is only about those that stay.
-	const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'verify');
-	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
-	return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
+	const staying = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'verify');
+	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'restore-open').filter((name) => staying.length > 0 && !staying.includes(name));
+	return [...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'retire', 'shut-down'), ...leaving];
 };
 const startedByCancel = (stages) => stages.flatMap(({ kind, items }) => kind === 'restore-cancel' ? items.flatMap(({ member, starts }) => (starts ? member : [])) : []);
-const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
+const startedIn = (stages) => [...new Set([...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, ...STARTING), ...startedByCancel(stages)])].filter((member) => !stoppedForGood(stages).includes(member));
 const pausedIn = (stages) => [
-	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
+	...(0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'disband', 'force', 'relocate', 'reboot', 'restore-stop'),
 	...stages.flatMap(({ kind, items }) => kind === 'make-ready' ? items.flatMap(({ act, member }) => (act === 'clear' ? member : [])) : []),
 ];
-const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
+const listUnits = (units) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .visibleLine */ .P8)([...units].sort().join(', '), 1000);
 const effectOnRunningDependents = (stages, member) => {
 	if (stoppedForGood(stages).includes(member))
 		return 'stopped with etcd, and not started again';
 	if (pausedIn(stages).includes(member))
 		return 'stopped with etcd, and started again once it is back';
-	return (0,_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
+	return (0,_stage_js__WEBPACK_IMPORTED_MODULE_1__/* .membersIn */ .Jp)(stages, 'roll', 'restart', 'bootstrap').includes(member)
 		? 'restarted with etcd'
 		: undefined;
 };
@@ -14723,18 +14733,18 @@ const dependentEffects = (stages, hosts) => hosts.flatMap(({ member, service: { 
 	const fate = effectOnRunningDependents(stages, member);
 	const stopped = notedDependents.filter((unit) => !dependents.includes(unit));
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(fate !== undefined && dependents.length > 0, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${listUnits(dependents)} will be ${fate}`)),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(fate !== undefined && dependents.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `${listUnits(dependents)} will be ${fate}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_3__/* .when */ .z)(stopped.length > 0 && startedIn(stages).includes(member), (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `${listUnits(stopped)}, which an earlier run stopped with etcd, will be started`)),
 	];
 });
 const idleDependentWarnings = (stages, hosts) => hosts.flatMap(({ member, service: { idleDependents = [], notedDependents = [], downDependents = [] } }) => {
 	const idle = idleDependents.filter((unit) => ![...notedDependents, ...downDependents].includes(unit));
 	return idle.length > 0 && startedIn(stages).includes(member)
-		? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `this run does not start enabled units that need etcd and are down; start them afterwards with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${idle.toSorted()}`}`)
+		? (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `this run does not start enabled units that need etcd and are down; start them afterwards with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${idle.toSorted()}`}`)
 		: [];
 });
 const leftDownWarnings = (hosts) => hosts.flatMap(({ member, service: { downDependents } }) => downDependents
-	? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`)
+	? (0,_message_js__WEBPACK_IMPORTED_MODULE_4__/* .ofMember */ .mB)(member, `these units have been down since an earlier run stopped them with etcd; a run that restarts a healthy member tries to start them, and restarts no other while they stay down: ${listUnits(downDependents)}`)
 	: []);
 const withDependentEffects = (plan, hosts) => {
 	if (plan.kind === 'blocked')
@@ -14765,21 +14775,19 @@ const withDependentEffects = (plan, hosts) => {
 /* harmony export */   E: function() { return /* binding */ flagsDroppedFrom; },
 /* harmony export */   u: function() { return /* binding */ withDroppedFlags; }
 /* harmony export */ });
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(49427);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(45084);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
-/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52851);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(56266);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(7234);
-/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(80572);
-
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(49427);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+/* harmony import */ var _adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52851);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _state_versions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(80572);
 
 
 
@@ -14794,14 +14802,14 @@ const withDependentEffects = (plan, hosts) => {
 
 
 const flagsDroppedFrom = (asked, observed, member) => {
-	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)];
-	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? [];
-	const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_8__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_11__/* .keepsOtherLayout */ .H)(desired, host);
+	const [desired, host] = [(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member), (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member)];
+	const running = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? [];
+	const isTheirs = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .isAdopted */ .YP)(host) && (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_10__/* .keepsOtherLayout */ .H)(desired, host);
 	if (running.length === 0 || host.runBy !== undefined || (desired.layout.adopted && !isTheirs))
 		return [];
 	const flagsAfter = isTheirs
-		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_7__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_12__/* .servedVersion */ .aw)(host, observed.cluster))
-		: (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)(desired, member);
+		? (0,_adopted_differences_js__WEBPACK_IMPORTED_MODULE_6__/* .settingsAfterRun */ .zG)(desired, member, host, (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_11__/* .servedVersion */ .aw)(host, observed.cluster))
+		: (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member);
 	return running.flatMap(({ name, value, from }) => {
 		// Our unit has only flags, and leaves the variables around it as they are.
 		if (value === undefined || (!isTheirs && from !== 'flag'))
@@ -14811,10 +14819,10 @@ const flagsDroppedFrom = (asked, observed, member) => {
 		const isUnnoticed = after !== value &&
 			!desired.etcd.args.some((other) => other.name === name) &&
 			// In our unit it follows the members' name, and goes only if `etcd-args` says whom to admit instead.
-			(isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_13__/* .ALLOWED_CN */ .Dz) &&
-			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .SNAPSHOT_COUNT */ .DR.value) &&
-			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
-			(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
+			(isTheirs || name !== _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_12__/* .ALLOWED_CN */ .Dz) &&
+			!(name === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.name && value === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value) &&
+			!(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .matchingRules */ .vB)(flag).some(({ risk }) => risk === true) &&
+			(0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)(desired.release.version, flag)?.verdict !== 'refused';
 		return isUnnoticed ? [{ ...flag, after }] : [];
 	});
 };
@@ -14822,9 +14830,13 @@ const withDroppedFlags = (plan, asked, observed) => {
 	if (asked.operation !== 'deploy' || plan.stages.length === 0)
 		return plan;
 	const warnings = asked.members.flatMap((member) => flagsDroppedFrom(asked, observed, member).map(({ name, value, after }) => {
-		const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__/* .redactValue */ .FI)(`--${name}`, after)}`;
-		const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__/* .redactValue */ .FI)(`--${name}`, value)}`;
-		return (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member.name, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([name], `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`));
+		const fate = after === undefined ? 'drops it' : `sets it back to ${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, after)}`;
+		const flag = `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)}`;
+		return {
+			subject: member.name,
+			text: `etcd runs with ${flag}, and this plan ${fate}; to keep it, add it to etcd-args`,
+			setsFlags: [name],
+		};
 	}));
 	return warnings.length === 0 ? plan : { ...plan, warnings: [...(plan.warnings ?? []), ...warnings] };
 };
@@ -14841,16 +14853,14 @@ const withDroppedFlags = (plan, asked, observed) => {
 /* harmony export */   _m: function() { return /* binding */ v2RestoreWarnings; },
 /* harmony export */   x_: function() { return /* binding */ v2KeysNotInSnapshot; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(28895);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(74445);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
-/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(51738);
-
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(28895);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(81199);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(74445);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(56266);
+/* harmony import */ var _steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(51738);
 
 
 
@@ -14863,9 +14873,9 @@ const MANUAL = 'see docs/backup.md#keys-of-the-v2-api';
 const SAVE = 'save them with a GET of /v2/keys/?recursive=true';
 const describeV2KeysAtStake = ({ enabledOn, listed, stored, error }) => {
 	if (listed)
-		return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .describeV2Keys */ .MD)(listed) : undefined;
+		return listed.keys > 0 ? (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(listed) : undefined;
 	const why = enabledOn.length === 0 ? 'that API is off' : (error ?? 'no member that enables it answers');
-	const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .describeV2Keys */ .MD)(stored)}` : '';
+	const earlier = stored ? `; the last raft snapshot has at least ${(0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .describeV2Keys */ .MD)(stored)}` : '';
 	return `any keys of the v2 API (they could not be listed: ${why}${earlier})`;
 };
 const describeV2KeysOutsideDatabase = ({ v2Keys }) => v2Keys && !v2Keys.areInDatabase ? describeV2KeysAtStake(v2Keys) : undefined;
@@ -14876,10 +14886,12 @@ const v2KeysNotInSnapshot = (observed) => {
 	const keys = describeV2KeysOutsideDatabase(observed);
 	if (keys === undefined)
 		return [];
-	const next = observed.v2Keys?.enabledOn.length
+	const isEnabled = Boolean(observed.v2Keys?.enabledOn.length);
+	const next = isEnabled
 		? `${SAVE}, or move their clients to the v3 API`
-		: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`);
-	return [(0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`];
+		: `if they are needed, deploy with --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args and ${SAVE}`;
+	const text = `it lacks ${keys}, which no snapshot of etcd holds: ${next} (${MANUAL})`;
+	return [isEnabled ? { text } : { text, setsFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du] }];
 };
 const v2RestoreFindings = (desired, observed) => {
 	const keys = describeV2KeysOutsideDatabase(observed);
@@ -14888,7 +14900,7 @@ const v2RestoreFindings = (desired, observed) => {
 	return [
 		{
 			kind: 'v2-keys-dropped',
-			about: _plan_js__WEBPACK_IMPORTED_MODULE_5__/* .ABOUT_CLUSTER */ .Dw,
+			about: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .ABOUT_CLUSTER */ .Dw,
 			problem: `would lose ${keys}, which no snapshot of etcd holds`,
 			next: `${SAVE} if they are needed, then set allow-v2-loss: true (${MANUAL})`,
 		},
@@ -14903,16 +14915,16 @@ const v2RestoreWarnings = (observed) => {
 		];
 };
 const startsWithV2 = (host) => {
-	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host);
-	return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du).value);
+	const settings = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .isAdopted */ .YP)(host) ? (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_5__/* .startOf */ .GH)(host)) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(host);
+	return (0,_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .servesV2 */ .B8)(host.binaries.etcd?.version ?? '', settings?.get(_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du).value);
 };
 const membersLosingV2 = (plan, target, observed) => {
 	const { v2Keys: { enabledOn = [] } = {}, cluster = { clusterId: '', members: [] } } = observed;
-	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
-	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
+	const started = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'roll', 'relocate', 'join');
+	const leaving = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(plan.stages, 'remove', 'take-out');
 	if (enabledOn.length === 0 || started.length + leaving.length === 0)
 		return [];
-	const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_7__/* .observedAfter */ .r)({ ...observed, cluster }, { ...plan, target })
+	const serving = (0,_steps_forecast_js__WEBPACK_IMPORTED_MODULE_6__/* .observedAfter */ .r)({ ...observed, cluster }, { ...plan, target })
 		.hosts.filter((host) => started.includes(host.member)
 		? startsWithV2(host)
 		: enabledOn.includes(host.member) && !leaving.includes(host.member))
@@ -14931,17 +14943,18 @@ const withV2SwitchOffChecked = (plan, target, observed) => {
 	}
 	const finding = {
 		kind: 'v2-switched-off',
-		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutMembers */ .zp)(...members),
+		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .aboutMembers */ .zp)(...members),
 		problem: `would no longer serve ${keys}`,
-		next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)([_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du], `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`),
+		next: `keep --${_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du}=true in etcd-args until their clients use the v3 API and the keys are deleted, or set allow-v2-loss: true; etcd 3.6 does not start while they exist (${MANUAL})`,
+		setsFlags: [_etcd_storage_v2_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .ENABLE_V2 */ .Du],
 	};
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_3__/* .blocked */ .Z5)('the v2 API would be disabled while it may be in use', { findings: [finding] });
 };
 const withV2KeyChecks = (step, observed) => {
 	if (step.plan.kind === 'blocked' || observed.v2Keys === undefined)
 		return step;
 	const { stages, warnings = [] } = step.plan;
-	const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((clause) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `snapshot of ${member}: ${clause}`));
+	const lacking = (0,_stage_js__WEBPACK_IMPORTED_MODULE_7__/* .membersIn */ .Jp)(stages, 'snapshot').flatMap((member) => v2KeysNotInSnapshot(observed).map((lack) => ({ ...lack, text: `snapshot of ${member}: ${lack.text}` })));
 	const plan = lacking.length === 0 ? step.plan : { ...step.plan, warnings: [...warnings, ...lacking] };
 	return { ...step, plan: withV2SwitchOffChecked(plan, step.target, observed) };
 };
@@ -15278,4 +15291,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

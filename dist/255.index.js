@@ -2636,8 +2636,8 @@ var changes = __webpack_require__(51766);
 var retired_units = __webpack_require__(95747);
 // EXTERNAL MODULE: ./src/plan/state/bootstrap-marker.ts
 var bootstrap_marker = __webpack_require__(88738);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/observe/health/percentiles.ts
 var percentiles = __webpack_require__(17947);
 ;// CONCATENATED MODULE: ./src/apply/disk.ts
@@ -2669,7 +2669,7 @@ const startDiskCheck = ({ desired, say, warn }, { member, site }) => {
 			});
 		}
 		if (measured.ok && measured.value.p99 > SLOW_MS) {
-			warn((0,member_sentence/* ofMember */.mB)(member.name, `${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
+			warn((0,message/* ofMember */.mB)(member.name, `${clause}: above ${SLOW_MS} ms, load can trigger leader elections; wal-dir puts the log on a faster disk`));
 		}
 		else
 			say(`${member.name}: ${clause}`);
@@ -3335,7 +3335,7 @@ const startStoppedMembers = async (items, context) => {
 	const { serving, others } = await waitUntilServing(context, starting, refused);
 	say(`${(0,apply_context/* namesOfHosts */.Z2)(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`);
 	for (const { member } of others)
-		context.warn((0,member_sentence/* ofMember */.mB)(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'));
+		context.warn((0,message/* ofMember */.mB)(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'));
 };
 const waitUntilServing = async (context, starting, refused) => {
 	const { desired, observed, live, signal, startedAt } = context;
@@ -5038,6 +5038,7 @@ var time_live = __webpack_require__(9159);
 
 
 
+
 const takePlannedSnapshots = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
 		const taken = await takeAndLogSnapshot(context, host, item);
@@ -5124,7 +5125,7 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 			say(`${taken.member}: deleted ${path}, because ${reason}`);
 	// The plan has warned of these. After a restore, `observed` is about the cluster that is gone.
 	const lacking = desired.operation === 'restore' ? [] : (0,v2_keys/* v2KeysNotInSnapshot */.x_)(context.observed);
-	return { ...taken, unchecked: [...taken.unchecked, ...lacking] };
+	return { ...taken, unchecked: [...taken.unchecked, ...lacking.map(message/* renderMessage */.e4)] };
 };
 const snapshot_PROGRESS_KEY = 'snapshot';
 const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, seal }, { site }, { path, sha256, size }) => {
@@ -7280,7 +7281,7 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 		.map(({ shown }) => shown)
 		.filter((shown) => !edits.includes(shown));
 	if (findings.length === 0 && further.length > 0)
-		context.say((0,restart_turns/* describeEdits */.XP)(member, further));
+		context.say((0,message/* renderMessage */.e4)((0,restart_turns/* describeEdits */.XP)(member, further)));
 	if (findings.length === 0)
 		return true;
 	throw new src_failure/* Failure */.HR({
@@ -7319,7 +7320,7 @@ const restartHosts = (context, items, spared) => {
 			const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs);
 			const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
 			if (ended.length > 0)
-				context.warn((0,member_sentence/* ofMember */.mB)(member, `no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`));
+				context.warn((0,message/* ofMember */.mB)(member, `no longer running after the reboot: ${(0,dependents/* listUnits */.EN)(ended)}`));
 			const down = units.flatMap(({ unit, state }) => (state === 'ended' ? [] : `${unit} is ${state}`));
 			const next = (0,neighbours/* adviceOnServicesDown */.Ar)(siteOf(member).layout.serviceName);
 			return down.length > 0 ? { why: down.join(', '), next } : undefined;
@@ -8474,7 +8475,7 @@ const requireLogins = async (hosts, context) => {
 	}
 	const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ');
 	for (const { where, what } of lending)
-		context.warn((0,member_sentence/* ofMember */.mB)(where, what));
+		context.warn((0,message/* ofMember */.mB)(where, what));
 	const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : '';
 	context.say(`logins and permissions are as declared on ${(0,src_text/* count */.U9)(hosts.length, 'member')}: ${who}${but}`);
 };
@@ -9568,7 +9569,7 @@ const createStageContext = ({ ci, progress, place, inputs, live, signal, started
 	say: (line) => ci.info(line),
 	debug: (line) => ci.debug(line),
 	notice: (text) => ci.notice(text),
-	warn: (text) => ci.warning(text),
+	warn: (message) => ci.warning(message),
 	audit: ({ member, site }, what) => (0,service/* writeAuditEntry */.v3)(site, { what, run: place.runUrl, actor: place.actor }).catch((error) => ci.info(`${member.name}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`)),
 	markChanged: (stage) => {
 		progress.changed = true;
@@ -9808,7 +9809,7 @@ const planDestroy = (desired, found) => {
 		warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
 		notes: [
 			...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
-			...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => (0,member_sentence/* ofMember */.mB)(name, note))),
+			...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => (0,message/* ofMember */.mB)(name, note))),
 		],
 	};
 };
@@ -9875,7 +9876,7 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 		next: `add it to hosts; ${goneMembersAdvice(members, row)}`,
 	}));
 };
-const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => (0,member_sentence/* ofMember */.mB)(member, `${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`));
+const dependentWarnings = ({ member, home, wantedBy }) => wantedBy.map((unit) => (0,message/* ofMember */.mB)(member, `${(0,src_text/* visibleLine */.P8)(unit)} wants ${home.serviceName}.service, and will not be able to start it`));
 const generalDestroyNotes = (clusterId, confirm) => [
 	'snapshots, certificates, releases and the service user stay on the hosts',
 	...(0,plan_findings/* when */.z)(confirm === '', clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`),
@@ -10881,7 +10882,7 @@ const findMembersToDestroy = async (run, sessions) => {
 	const homes = found.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) });
 	for (const { session, home } of homes)
 		if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
-			run.ci.warning((0,member_sentence/* ofMember */.mB)(session.member, `data-dir is not used, because its service has ${home.dataDir}`));
+			run.ci.warning((0,message/* ofMember */.mB)(session.member, `data-dir is not used, because its service has ${home.dataDir}`));
 	return homes;
 };
 const inspectMemberToDestroy = async ({ session, home, sharers }) => {
@@ -13181,4 +13182,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1386,6 +1386,8 @@ var found_start = __webpack_require__(59164);
 var facts = __webpack_require__(38001);
 // EXTERNAL MODULE: ./src/inputs/parse-release.ts
 var parse_release = __webpack_require__(88982);
+// EXTERNAL MODULE: ./src/message.ts
+var src_message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/pki/new-ca.ts
 var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
@@ -1600,6 +1602,7 @@ const certificateLifetimeInputs = ({ certificates }, { files }) => {
 
 
 
+
 const NEW_CLUSTER = {
 	'bin-dir': '/usr/local/bin',
 	'ca-dir': '/etc/etcd/pki',
@@ -1637,7 +1640,7 @@ const surveyHosts = async ({ given, inherited }, sessions, around) => {
 	const { inputs, desired, plan, warnings, clusterId } = result;
 	if (plan.kind === 'blocked')
 		throw (0,blocked/* blockedFailure */.Lg)(plan, 'a deploy would be refused');
-	for (const warning of new Set([...warnings, ...(plan.warnings ?? [])]))
+	for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(src_message/* renderMessage */.e4)]))
 		dialog.print(`Warning: ${warning}`);
 	return {
 		isNewCluster: !found.isRunning,
@@ -1646,7 +1649,7 @@ const surveyHosts = async ({ given, inherited }, sessions, around) => {
 		plan,
 	};
 };
-const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* newMemberFinder */.P)({ inputs, ci: { warning: (text) => dialog.print(`Warning: ${text}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
+const observeAsDeploy = (inputs, sessions, { dialog }) => (0,for_changes/* newMemberFinder */.P)({ inputs, ci: { warning: (message) => dialog.print(`Warning: ${(0,src_message/* renderMessage */.e4)(message)}`) } }, (0,locate_sites/* withEtcdLogin */.oX)(sessions, inputs))();
 const caForNewCluster = async (given, { keepSecret }) => {
 	if (given['ca-cert'] || given['ca-key'] || given['ca-sign-command'])
 		return {};
@@ -2099,4 +2102,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

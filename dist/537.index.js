@@ -541,8 +541,6 @@ const healthOf = (member, { findings, endpoints }) => {
 	};
 };
 
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/host/as-member.ts
@@ -551,6 +549,8 @@ var as_member = __webpack_require__(2831);
 var connections = __webpack_require__(29403);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/observe/ask.ts
 var ask = __webpack_require__(33309);
 // EXTERNAL MODULE: ./src/report/steps.ts
@@ -623,7 +623,7 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 			kinds: ['tls-not-in-force'],
 		});
 	}
-	const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,member_sentence/* ofMember */.mB)(name, `could not check ${what}`))));
+	const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,message/* ofMember */.mB)(name, `could not check ${what}`))));
 	for (const note of notes)
 		ci.info(note);
 	if (notes.length === 0)
@@ -804,4 +804,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

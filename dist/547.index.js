@@ -422,6 +422,8 @@ var desired = __webpack_require__(90672);
 var cluster_operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
+// EXTERNAL MODULE: ./src/message.ts
+var src_message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/stage.ts
@@ -439,6 +441,7 @@ var abort = __webpack_require__(2343);
 // EXTERNAL MODULE: ./src/terminal/question.ts
 var question = __webpack_require__(47170);
 ;// CONCATENATED MODULE: ./src/terminal/approval.ts
+
 
 
 
@@ -562,8 +565,12 @@ const logWithoutRepeats = (ci) => {
 			if (isNew(`${verb} ${line}`))
 				ci[verb](line);
 		};
+		const warning = (message) => {
+			if (isNew(`warning ${(0,src_message/* renderMessage */.e4)(message)}`))
+				ci.warning(message);
+		};
 		const group = (title, work) => (isNew(`group ${title}`) ? ci.group(title, work) : work());
-		return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning: filtered('warning') };
+		return { ...ci, group, info: filtered('info'), notice: filtered('notice'), warning };
 	};
 	return {
 		shown: (line) => void printed.push(`info ${line}`),
@@ -1827,4 +1834,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -148,7 +148,9 @@ const removeEarlierResults = (folder) => {
 /* harmony export */   dg: function() { return /* binding */ terminalLog; },
 /* harmony export */   gP: function() { return /* binding */ throttleLines; }
 /* harmony export */ });
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9568);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
+
 
 const EVERY_MS = 10_000;
 const throttleLines = (write, now = Date.now) => {
@@ -181,7 +183,7 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 				info(`debug: ${line}`);
 		},
 		notice: (message) => info(`note: ${message}`),
-		warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
+		warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${(0,_message_js__WEBPACK_IMPORTED_MODULE_1__/* .renderMessage */ .e4)(message)}`)))),
 		error: (text) => {
 			const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError);
 			printError([style.error(title), ...details].join('\n'));
@@ -994,41 +996,6 @@ const describeLockHolder = ({ run, actor, since, operation }) => run && since
 
 /***/ }),
 
-/***/ 65642:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   CI: function() { return /* binding */ partsOf; },
-/* harmony export */   KB: function() { return /* binding */ settingFlags; },
-/* harmony export */   Nl: function() { return /* binding */ keepingFlags; },
-/* harmony export */   YV: function() { return /* binding */ withClause; },
-/* harmony export */   mB: function() { return /* binding */ ofMember; }
-/* harmony export */ });
-const built = new Map();
-const partsOf = (whole) => built.get(whole) ?? { text: whole };
-const ofMember = (member, text) => {
-	const whole = `${member}: ${text}`;
-	built.set(whole, { member, text, flags: partsOf(text).flags });
-	return whole;
-};
-const settingFlags = (flags, clause) => {
-	built.set(clause, { ...partsOf(clause), flags });
-	return clause;
-};
-const keepingFlags = (words, ...clauses) => {
-	const whole = String.raw({ raw: words }, ...clauses);
-	const advised = clauses.map((clause) => partsOf(clause).flags).filter((flags) => flags !== undefined);
-	return advised.length === 0 ? whole : settingFlags(advised.flat(), whole);
-};
-const withClause = (whole, clause) => {
-	const { member, text } = partsOf(whole);
-	const longer = keepingFlags `${text}; ${clause}`;
-	return member === undefined ? longer : ofMember(member, longer);
-};
-
-
-/***/ }),
-
 /***/ 16918:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -1333,15 +1300,16 @@ const describeUnfinishedTurn = (turn) => {
 /* harmony export */   zt: function() { return /* binding */ ANY_GAIN; },
 /* harmony export */   zx: function() { return /* binding */ NEAR_QUOTA_ADVICE; }
 /* harmony export */ });
-/* harmony import */ var _member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-
 const MIN_MS = 60_000;
 const timeForBytes = (bytes, slowest) => MIN_MS + Math.ceil((bytes / slowest) * 1000);
 const SLOWEST_DISK = 4 * 1024 * 1024;
 const timeForDatabase = (dbSize) => timeForBytes(dbSize, SLOWEST_DISK);
 const MAX_QUOTA_SHARE = 0.8;
 const isNearQuota = (dbSize, quota) => quota > 0 && dbSize >= MAX_QUOTA_SHARE * quota;
-const NEAR_QUOTA_ADVICE = (0,_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)(['quota-backend-bytes'], 'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args');
+const NEAR_QUOTA_ADVICE = {
+	next: 'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args',
+	setsFlags: ['quota-backend-bytes'],
+};
 const ANY_GAIN_SHARE = 0.1;
 const ANY_GAIN = `${100 * ANY_GAIN_SHARE}% 1MiB`;
 const MIB = 1024 * 1024;
@@ -1368,30 +1336,30 @@ const spaceForSnapshot = (dbSize, verify) => dbSize + RESERVE_BYTES + (verify ==
 /* harmony export */   Dd: function() { return /* binding */ describeAlarm; },
 /* harmony export */   UF: function() { return /* binding */ alarmStep; },
 /* harmony export */   _P: function() { return /* binding */ alarmAdvice; },
-/* harmony export */   ci: function() { return /* binding */ parseAlarms; }
+/* harmony export */   ci: function() { return /* binding */ parseAlarms; },
+/* harmony export */   sF: function() { return /* binding */ flagsInAlarmAdvice; }
 /* harmony export */ });
 /* unused harmony export alarmMeaning */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
-/* harmony import */ var _member_sentence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65642);
-/* harmony import */ var _divergence_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78663);
-
+/* harmony import */ var _divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
 
 
 
 const ALARM_TEXTS = {
 	NOSPACE: {
 		meaning: 'its database has reached the quota and the cluster accepts no writes',
-		next: (0,_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__/* .settingFlags */ .KB)(['quota-backend-bytes'], 'run the defrag operation with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted (the diagnose operation shows which), ' +
+		next: 'run the defrag operation with recover-space: true, which compacts, defragments every member and disarms the alarm; or, if keys must be deleted (the diagnose operation shows which), ' +
 			'use etcdctl on one member, in this order: delete what is not needed (deletes still work), compact to the revision that endpoint status shows, ' +
 			'defrag every member, one after the other, the leader last, then alarm disarm; if nothing can be deleted, stop the clients that write, run ' +
-			'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args'),
+			'alarm disarm and deploy with a larger --quota-backend-bytes in etcd-args',
+		setsFlags: ['quota-backend-bytes'],
 		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', { 'recover-space': 'true' }),
 	},
 	CORRUPT: {
 		meaning: 'its data differs from that of the other members',
 		meaningWithoutMember: 'the data of its members differs, and etcd does not know which copy is right',
-		..._divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .DIVERGED_STEP */ .oJ,
+		..._divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED_STEP */ .oJ,
 	},
 };
 const alarmMeaning = ({ alarm, memberId }) => {
@@ -1401,6 +1369,7 @@ const alarmMeaning = ({ alarm, memberId }) => {
 const describeAlarm = (entry) => [`the alarm ${entry.alarm}`, alarmMeaning(entry)].filter(Boolean).join(': ');
 const alarmAdvice = (alarm) => ALARM_TEXTS[alarm]?.next ??
 	`check the journal of that member, and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl alarm disarm`} once the cause is gone`;
+const flagsInAlarmAdvice = (alarm) => ALARM_TEXTS[alarm]?.setsFlags;
 const alarmStep = (alarm) => ({
 	next: alarmAdvice(alarm),
 	nextRun: ALARM_TEXTS[alarm]?.nextRun,
@@ -3465,8 +3434,6 @@ __webpack_require__.d(__webpack_exports__, {
 
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/etcd/flags/catalogue.ts
 var catalogue = __webpack_require__(15927);
 // EXTERNAL MODULE: ./src/etcd/flags/check-flag.ts + 1 modules
@@ -3578,7 +3545,6 @@ const recordedSwitchOffs = (recorded, theirs, { version, args = [] }) => {
 
 
 
-
 const settingAsFlag = ({ name, value = '' }) => ({ name, value });
 const dropInFlagEdits = (theirs, requests, spec) => {
 	const { args = [], peers = [], metricsUrls, localHttpListener } = requests;
@@ -3634,9 +3600,12 @@ const isRequestedUnderOtherName = (flag, asked) => {
 const droppedSettingFinding = ({ name, source }, { runs, version }, isNew) => ({
 	kind: 'setting-dropped',
 	problem: `it runs with --${name} (${source}), which etcd ${version} ${isNew ? 'does not have in that form' : 'has dropped'}, and which cannot be translated`,
-	next: (0,config_keys/* isBooleanFlag */.f1)(name)
-		? (0,member_sentence/* settingFlags */.KB)([name], `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`)
-		: 'if nothing needs it, remove it there and restart the member',
+	...((0,config_keys/* isBooleanFlag */.f1)(name)
+		? {
+			next: `if nothing needs it, first deploy ${runs} with --${name}=false in etcd-args`,
+			setsFlags: [name],
+		}
+		: { next: 'if nothing needs it, remove it there and restart the member' }),
 });
 const moveEditsToConfigCopy = (start, theirs, edits, { version, folder, orElse = '' }) => {
 	if (theirs.config === undefined)
@@ -4160,8 +4129,6 @@ const rejectedPeers = (journal) => {
 /* harmony export */   v0: function() { return /* binding */ weaknessOf; },
 /* harmony export */   vB: function() { return /* binding */ matchingRules; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-
 /*
  * One record for each of etcd's flags. The releases that have a flag are not repeated here: they are in
  * flag-table.json, which `script/generate flags` makes from the binaries. The compiler asks for a record
@@ -4207,7 +4174,10 @@ const DEBUG = weakeningRule('logs each request with its key, which fills the jou
 const REVOKED = warned('names a file that this action neither installs nor renews: without it on every host, readable by service-user, each handshake fails', (value) => value !== '');
 const NAMES_ALLOWED = warned('must match the certificates of all members and clients, including this action: otherwise they reject each other', (value) => value !== '');
 const KEEPS_ALL = weakeningRule('keeps all old files until the disk is full', (value) => /^0+$/.test(value));
-const SAVES_CONSTANTLY = weakeningRule((0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .settingFlags */ .KB)(['snapshot-count'], 'makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args'), (value) => Number(value) > 0 && Number(value) < 100);
+const SAVES_CONSTANTLY = {
+	...weakeningRule('makes etcd save a raft snapshot after every few writes, which loads the disk; unless an upgrade is still using it, set it to 10000 or more in etcd-args', (value) => Number(value) > 0 && Number(value) < 100),
+	setsFlags: ['snapshot-count'],
+};
 const TRACES = weakeningRule('sends traces of requests to a collector without TLS', isOnValue);
 const LOCKED = warned('needs LimitMEMLOCK= in the unit, which this action does not set', isOnValue);
 const FREE = {};
@@ -4434,7 +4404,7 @@ const matchingRules = ({ name, value }, allFlags = []) => {
 	const rules = FLAG_CATALOGUE.get(name)?.rules ?? [];
 	return rules.filter(({ appliesTo }) => appliesTo === undefined || appliesTo(value, flagValue));
 };
-const weaknessOf = (flag) => flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens)?.clause;
+const weaknessOf = (flag) => flag.value === '' ? undefined : matchingRules(flag).find((rule) => rule.weakens);
 
 
 /***/ }),
@@ -5244,13 +5214,11 @@ const oldLogObstacle = ({ oldLog }, release) => {
 /* harmony export */ });
 /* unused harmony exports pathBetween, judgeV2 */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
-/* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
-/* harmony import */ var _release_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20532);
-/* harmony import */ var _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75127);
-/* harmony import */ var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77559);
-
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(98898);
+/* harmony import */ var _flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
+/* harmony import */ var _release_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(20532);
+/* harmony import */ var _upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+/* harmony import */ var _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77559);
 
 
 
@@ -5260,17 +5228,17 @@ const oldLogObstacle = ({ oldLog }, release) => {
 const BUMPS_SINCE = { '3.4': '3.4.27', '3.5': '3.5.10' };
 const RESTORE_WITH_34 = `restore a snapshot from before the upgrade with version ${BUMPS_SINCE['3.4']} or a later 3.4 release, which loses all writes since; older releases cannot restore it (see docs/upgrading.md#downgrade)`;
 const judgeDowngrade = ({ to, allowDowngrade }, members) => {
-	const target = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to);
-	const minors = [...new Set(members.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version)))].sort();
+	const target = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to);
+	const minors = [...new Set(members.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version)))].sort();
 	const from = minors.join(', ');
 	if (target === '3.4' || target === '3.3') {
 		return refuseUpgrade(`this action cannot downgrade from ${from} to ${target}`, RESTORE_WITH_34);
 	}
-	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .HOPS */ .Jq.find((candidate) => candidate.to === minors.at(-1));
+	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((candidate) => candidate.to === minors.at(-1));
 	if (hop !== undefined && hop.from !== target) {
-		return refuseUpgrade(`etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`, `downgrade to ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`);
+		return refuseUpgrade(`etcd is downgraded one minor version at a time, and ${from} to ${target} skips ${hop.from}`, `downgrade to ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.from} first${allowDowngrade ? '' : ', with allow-downgrade set to true'}`);
 	}
-	const ready = members.every(({ storageVersion = '', downgradeTo = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(storageVersion) === target && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(downgradeTo) === target);
+	const ready = members.every(({ storageVersion = '', downgradeTo = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(storageVersion) === target && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) === target);
 	if (ready) {
 		const notes = [`a downgrade to ${target} is enabled, and the data is ready for it`];
 		return { ok: true, minor: false, notes };
@@ -5279,7 +5247,7 @@ const judgeDowngrade = ({ to, allowDowngrade }, members) => {
 		return refuseUpgrade(`no rule is known for a downgrade from ${from}`, 'use a newer release of the action');
 	}
 	if (compareReleases(to, hop.minimumFrom) < 0) {
-		const version = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[target] ?? hop.minimumFrom;
+		const version = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[target] ?? hop.minimumFrom;
 		return {
 			...refuseUpgrade(`a downgrade goes only to ${hop.minimumFrom} or later, from which the members can return to ${from}: ${hop.why}`, `set version to ${version}${allowDowngrade ? '' : ', and allow-downgrade to true'}`),
 			advice: { set: { version, 'allow-downgrade': 'true' } },
@@ -5296,25 +5264,25 @@ const judgeDowngrade = ({ to, allowDowngrade }, members) => {
 };
 const pathBetween = (from, to) => {
 	const path = [from];
-	for (let at = from; (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(at) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to); at = path.at(-1) ?? to) {
-		const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .HOPS */ .Jq.find((candidate) => candidate.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(at));
+	for (let at = from; (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(at) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to); at = path.at(-1) ?? to) {
+		const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((candidate) => candidate.from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(at));
 		if (hop === undefined || isNewerRelease(at, to))
 			return [];
-		const stop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.recommendedFrom;
+		const stop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.from] ?? hop.recommendedFrom;
 		if (isNewerRelease(hop.minimumFrom, at) || (isNewerRelease(hop.recommendedFrom, at) && isPinned(stop)))
 			path.push(stop);
-		if (hop.to !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to))
-			path.push(_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo);
+		if (hop.to !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))
+			path.push(_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo);
 		else
-			path.push(isNewerRelease(hop.minimumTo, to) ? (_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo) : to);
+			path.push(isNewerRelease(hop.minimumTo, to) ? (_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo) : to);
 	}
-	if (path.at(-1) !== to && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(path.at(-1) ?? '') === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to) && path.length === 1)
+	if (path.at(-1) !== to && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(path.at(-1) ?? '') === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to) && path.length === 1)
 		path.push(to);
 	return path;
 };
-const isPinned = (release) => (0,_release_js__WEBPACK_IMPORTED_MODULE_3__/* .pinnedDigest */ .tN)(release, 'amd64') !== undefined;
-const isNewerRelease = (a, b) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareVersions */ .Zy)(versionOrZero(a), versionOrZero(b)) > 0;
-const versionOrZero = (text) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseVersion */ .ot)(text) ?? { major: 0, minor: 0, patch: 0 };
+const isPinned = (release) => (0,_release_js__WEBPACK_IMPORTED_MODULE_2__/* .pinnedDigest */ .tN)(release, 'amd64') !== undefined;
+const isNewerRelease = (a, b) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareVersions */ .Zy)(versionOrZero(a), versionOrZero(b)) > 0;
+const versionOrZero = (text) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(text) ?? { major: 0, minor: 0, patch: 0 };
 const hasV2DataInStore = ({ kind, reason }) => kind === 'found' && /v2store/.test(reason) && !/detected custom .* WAL/.test(reason);
 const hasOnlyLoggedV2Data = (facts) => facts.some(({ kind }) => kind === 'found') && !facts.some(hasV2DataInStore);
 const judgeV2 = (facts, members) => {
@@ -5323,7 +5291,7 @@ const judgeV2 = (facts, members) => {
 		return {
 			refusal: `${memberNames(found)} ${found.length === 1 ? 'holds' : 'hold'} data of the v2 API, on which etcd 3.6 does not start ` +
 				`(${[...new Set(found.map(({ reason }) => reason))].join('; ')})`,
-			next: found.some(hasV2DataInStore) ? DELETE_V2_DATA : AWAIT_RAFT_SNAPSHOT,
+			...(found.some(hasV2DataInStore) ? DELETE_V2_DATA : { next: AWAIT_RAFT_SNAPSHOT }),
 		};
 	}
 	const checked = facts.map(({ member }) => member);
@@ -5348,32 +5316,35 @@ const judgeV2 = (facts, members) => {
 		],
 	};
 };
-const DELETE_V2_DATA = (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)(['enable-v2'], `delete the keys of the v2 API with their directories, and its users and roles (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd['3.5']} before you run again`);
-const AWAIT_RAFT_SNAPSHOT = `write more than ${_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .SNAPSHOT_COUNT */ .DR.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd['3.5']}`;
-const UPDATE_PATCH_FIRST = `deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd['3.5']} first, so that the next plan can check this`;
+const DELETE_V2_DATA = {
+	next: `delete the keys of the v2 API with their directories, and its users and roles (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `ETCDCTL_API=2 etcdctl ls`} and then rm --recursive), then run again; if that API is off, first deploy the version that runs now with --enable-v2=true in etcd-args; if the members are older than 3.5.32, deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']} before you run again`,
+	setsFlags: ['enable-v2'],
+};
+const AWAIT_RAFT_SNAPSHOT = `write more than ${_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .SNAPSHOT_COUNT */ .DR.value} keys, so that the members save a new raft snapshot, then run again; if a member already runs 3.6, first deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']}`;
+const UPDATE_PATCH_FIRST = `deploy ${_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd['3.5']} first, so that the next plan can check this`;
 const memberNames = (facts) => facts.map(({ member }) => member).join(', ');
 const judgeUpgrade = (question) => {
 	const { to, flags } = question;
-	const known = question.from.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseVersion */ .ot)(version) !== undefined);
+	const known = question.from.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(version) !== undefined);
 	const [oldest] = [...known].sort((a, b) => compareReleases(a.version, b.version));
 	if (oldest === undefined) {
 		return refuseUpgrade('no member reports its version', 'bring up a member that does, then run again');
 	}
-	const [clause] = (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__/* .unknownFlags */ .kX)(to, flags);
+	const [clause] = (0,_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .unknownFlags */ .kX)(to, flags);
 	if (clause !== undefined)
-		return refuseUpgrade(`etcd ${to} ${clause}`, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], 'correct that flag in etcd-args'));
-	const downgrading = known.find(({ downgradeTo = '' }) => downgradeTo !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(downgradeTo) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to));
+		return { ...refuseUpgrade(`etcd ${to} ${clause}`, 'correct that flag in etcd-args'), setsFlags: [] };
+	const downgrading = known.find(({ downgradeTo = '' }) => downgradeTo !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgradeTo) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
 	if (downgrading?.downgradeTo !== undefined) {
-		return refuseUpgrade(`a downgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`, `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl downgrade cancel`} or set version to a release of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(downgrading.downgradeTo)}`);
+		return refuseUpgrade(`a downgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgrading.downgradeTo)} is enabled in etcd, and the cluster stays at that version until the downgrade is cancelled`, `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl downgrade cancel`} or set version to a release of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(downgrading.downgradeTo)}`);
 	}
 	const changing = known.filter(({ version }) => version !== to);
 	if (changing.length === 0)
 		return { ok: true, minor: false, notes: [] };
-	const bad = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BAD_RELEASES */ .R3.find(({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0);
+	const bad = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BAD_RELEASES */ .R3.find(({ first, last }) => compareReleases(first, to) <= 0 && compareReleases(to, last) <= 0);
 	if (bad?.refused === true) {
-		return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)] ?? to));
+		return refuseWithPath(`etcd ${to} ${bad.why}`, pathBetween(oldest.version, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)] ?? to));
 	}
-	const check = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(oldest.version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)
+	const check = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest.version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)
 		? judgePatch(known, to)
 		: compareReleases(oldest.version, to) > 0
 			? judgeDowngrade(question, known)
@@ -5383,22 +5354,22 @@ const judgeUpgrade = (question) => {
 	return { ...check, notes: [...check.notes, `etcd ${to} ${bad.why}`] };
 };
 const judgePatch = (known, to) => {
-	const ahead = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to));
+	const ahead = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to));
 	const isHeld = known.some((member) => !ahead.includes(member) && member.storageVersion !== undefined);
-	const unready = ahead.find(({ storageVersion = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareMinors */ .I2)(storageVersion, to) > 0);
+	const unready = ahead.find(({ storageVersion = '' }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareMinors */ .I2)(storageVersion, to) > 0);
 	if (unready !== undefined && !isHeld) {
 		const early = known.filter((member) => !ahead.includes(member));
 		return {
-			...refuseUpgrade(`${memberNames(early)} cannot start on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}, because the data has the format of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(unready.version)}`, `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`),
+			...refuseUpgrade(`${memberNames(early)} cannot start on ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)}, because the data has the format of ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(unready.version)}`, `first deploy ${unready.version}, then downgrade with allow-downgrade set to true`),
 			advice: { set: { version: unready.version }, isFirst: true },
 		};
 	}
 	const changing = known.filter(({ keepsVersion }) => !keepsVersion);
-	const newer = changing.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to) && compareReleases(version, to) > 0);
+	const newer = changing.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to) && compareReleases(version, to) > 0);
 	const notes = [
 		...ahead
 			.filter((member) => changing.includes(member))
-			.map(({ member, version }) => `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)}`),
+			.map(({ member, version }) => `${member} is downgraded from ${version}, which etcd allows only while another member still runs ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)}`),
 		...(newer.length === 0
 			? []
 			: [
@@ -5410,32 +5381,32 @@ const judgePatch = (known, to) => {
 	return { ok: true, minor: false, notes };
 };
 const judgeMinorUpgrade = ({ to, facts = {} }, known, oldest) => {
-	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .HOPS */ .Jq.find(({ from }) => from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(oldest));
+	const hop = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find(({ from }) => from === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(oldest));
 	const path = pathBetween(oldest, to);
 	if (hop === undefined) {
 		return refuseUpgrade(`no rule is known for an upgrade from ${oldest} to ${to}`, 'set version to a release that this action knows, or use a newer release of the action');
 	}
-	if (hop.to !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)) {
+	if (hop.to !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to)) {
 		return refuseWithPath(`etcd is upgraded one minor version at a time, and ${oldest} to ${to} skips ${hop.to}`, path);
 	}
-	const old = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version) === hop.from);
+	const old = known.filter(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version) === hop.from);
 	const below = old.filter(({ version }) => compareReleases(version, hop.minimumFrom) < 0);
 	if (below.length > 0) {
 		return refuseWithPath(`${below.map(({ member, version }) => `${member} runs ${version}`).join(', ')}, and ${hop.to} accepts members only from ` +
 			`${hop.minimumFrom} on: ${hop.why}`, path);
 	}
 	if (compareReleases(to, hop.minimumTo) < 0) {
-		return refuseWithPath(`etcd ${to} ${hop.minimumToWhy}`, pathBetween(oldest, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo));
+		return refuseWithPath(`etcd ${to} ${hop.minimumToWhy}`, pathBetween(oldest, _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .BEST_PATCH */ .Gd[hop.to] ?? hop.minimumTo));
 	}
 	if (hop.from === '3.4' && facts.authentication === true)
 		return AUTHENTICATION;
 	const v2 = hop.from === '3.5' ? judgeV2(facts.v2 ?? [], old) : { notes: [] };
 	if ('refusal' in v2)
-		return refuseUpgrade(v2.refusal, v2.next);
+		return { ...refuseUpgrade(v2.refusal, v2.next), setsFlags: v2.setsFlags };
 	return { ok: true, minor: true, notes: [...minorUpgradeNotes(hop, to, old, facts), ...v2.notes] };
 };
 const pointOfNoReturn = (to, moment = `once the last member runs ${to}`) => {
-	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_5__/* .HOPS */ .Jq.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
+	const from = _upgrade_rules_js__WEBPACK_IMPORTED_MODULE_4__/* .HOPS */ .Jq.find((hop) => hop.to === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(to))?.from ?? 'an older minor version';
 	const exception = from === '3.4' ? '' : ' except with allow-downgrade';
 	return `${moment}, none can downgrade to ${from}${exception}`;
 };
@@ -5463,10 +5434,10 @@ const refuseWithPath = (reason, path) => ({
 });
 const AUTHENTICATION = refuseUpgrade('authentication is enabled, and etcd does not support 3.4 and 3.5 side by side with it, because they write it to the log differently (etcd.io docs/v3.5/upgrades/upgrade_3_5)', 'deploy the running version with authentication: false, then this one with authentication: true; users, roles and permissions stay; until then every client can read all keys: block those that must not');
 const compareReleases = (a, b) => {
-	const [left, right] = [(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseVersion */ .ot)(a), (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .parseVersion */ .ot)(b)];
-	return left === undefined || right === undefined ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .compareVersions */ .Zy)(left, right);
+	const [left, right] = [(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(a), (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .parseVersion */ .ot)(b)];
+	return left === undefined || right === undefined ? 0 : (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .compareVersions */ .Zy)(left, right);
 };
-const canBumpRevision = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .isDowngrade */ .qk)([BUMPS_SINCE[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(version)] ?? ''], version);
+const canBumpRevision = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .isDowngrade */ .qk)([BUMPS_SINCE[(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_5__/* .minorOf */ .Hs)(version)] ?? ''], version);
 
 
 /***/ }),
@@ -8970,8 +8941,6 @@ const claimedLeaderProblems = ({ endpoints }) => {
 
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/cluster/status/alarms.ts
@@ -8979,7 +8948,6 @@ var status_alarms = __webpack_require__(1991);
 // EXTERNAL MODULE: ./src/health/rules/database.ts
 var database = __webpack_require__(90225);
 ;// CONCATENATED MODULE: ./src/health/rules/alarms.ts
-
 
 
 
@@ -9021,7 +8989,7 @@ const blameOnSmallQuota = (input) => {
 		return {};
 	return {
 		evidence: `the quota is ${small.map(({ name, quota }) => `${(0,sizes/* shortSize */.Q$)(quota)} on ${name}`).join(', ')}, but ${(0,sizes/* shortSize */.Q$)(largest)} on another member`,
-		next: (0,member_sentence/* settingFlags */.KB)(['quota-backend-bytes'], `give every member the same quota, which deletes nothing: stop the clients that write, run ${(0,advised_command/* shell */.vf) `etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`),
+		next: `give every member the same quota, which deletes nothing: stop the clients that write, run ${(0,advised_command/* shell */.vf) `etcdctl alarm disarm`} and deploy with --quota-backend-bytes=${largest} in etcd-args`,
 		nextRun: null,
 		explains: { kinds: ['free-pages'], members: [] },
 	};
@@ -11074,12 +11042,12 @@ const REQUESTS_SUCCEED = (0,_rule_js__WEBPACK_IMPORTED_MODULE_1__/* .memberRule 
 /* harmony export */ });
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51286);
 /* harmony import */ var _advice_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16888);
-/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(91071);
-/* harmony import */ var _metrics_port_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(78059);
+/* harmony import */ var _finding_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(91071);
+/* harmony import */ var _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(78059);
 /* harmony import */ var _rule_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(98330);
 /* harmony import */ var _signal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(34144);
 /* harmony import */ var _state_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70543);
-/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(10415);
+/* harmony import */ var _verdict_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(10415);
 
 
 
@@ -11143,26 +11111,27 @@ const adviceOnFailedQuery = (problem, { from, state }) => {
 		return _advice_js__WEBPACK_IMPORTED_MODULE_1__/* .SLOW_LOGIN_STEP */ .vh;
 	if (problem.kind === 'latency')
 		return (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `check the load on the hosts, and the MTU between them; ${clause}`);
-	if (problem.text.endsWith(_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_FORWARDING */ .WM))
+	if (problem.symptom === 'no-forwarding')
 		return { next: 'let the login forward to the metrics port' };
 	return problem.kind === 'down' || problem.symptom === 'host-unreachable'
 		? (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .adviceOnDownMembers */ .pR)([{ ...problem, kind: 'down' }], surroundings)
 		: (0,_advice_js__WEBPACK_IMPORTED_MODULE_1__/* .diagnoseSlowness */ .N3)((clause) => `check the load on the hosts, and run again; ${clause}`);
 };
 const textAbout = (endpoint, predicate) => {
-	const { cause: text, subject } = (0,_finding_js__WEBPACK_IMPORTED_MODULE_6__/* .memberCause */ .Of)((0,_verdict_js__WEBPACK_IMPORTED_MODULE_7__/* .describeEndpoint */ .N2)(endpoint), predicate);
+	const { cause: text, subject } = (0,_finding_js__WEBPACK_IMPORTED_MODULE_5__/* .memberCause */ .Of)((0,_verdict_js__WEBPACK_IMPORTED_MODULE_6__/* .describeEndpoint */ .N2)(endpoint), predicate);
 	return { text, subject };
 };
 const selfCheckProblems = (health, { report }, all) => {
 	if (!health.down)
 		return [];
-	const state = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .isUnasked */ .G7)(health.error) ? 'cannot be checked' : 'is unhealthy';
-	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .areUnaskedDown */ .oo)(all);
+	const state = (0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .isUnasked */ .G7)(health.error) ? 'cannot be checked' : 'is unhealthy';
+	const mayBeUp = [_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC, _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM].includes(health.error) && !(0,_metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .areUnaskedDown */ .oo)(all);
 	return [
 		{
 			kind: mayBeUp ? 'status' : 'down',
 			...textAbout(health, `${state}: ${health.error}`),
-			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_SESSION */ .tC && { symptom: 'host-unreachable' }),
+			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_SESSION */ .tC && { symptom: 'host-unreachable' }),
+			...(health.error === _metrics_port_js__WEBPACK_IMPORTED_MODULE_7__/* .NO_FORWARDING */ .WM && { symptom: 'no-forwarding' }),
 			...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
 		},
 	];
@@ -20930,6 +20899,27 @@ const entriesOfMap = (map, lineAbove, depth, walk) => {
 
 /***/ }),
 
+/***/ 9568:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   CI: function() { return /* binding */ partsOf; },
+/* harmony export */   e4: function() { return /* binding */ renderMessage; },
+/* harmony export */   mB: function() { return /* binding */ ofMember; }
+/* harmony export */ });
+const partsOf = (message) => typeof message === 'string' ? { text: message } : message;
+const ofMember = (member, message) => ({
+	...partsOf(message),
+	subject: member,
+});
+const renderMessage = (message) => {
+	const { subject, text } = partsOf(message);
+	return subject === undefined ? text : `${subject}: ${text}`;
+};
+
+
+/***/ }),
+
 /***/ 33309:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -24474,17 +24464,16 @@ const withHiddenEdits = (plan, observed) => {
 /* harmony export */   hV: function() { return /* binding */ adoptedUnitWarnings; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25427);
-/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80889);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
-/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(56266);
-/* harmony import */ var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(6651);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25427);
+/* harmony import */ var _checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(80889);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(77913);
+/* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56266);
+/* harmony import */ var _hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(6651);
 
 
 
@@ -24496,18 +24485,17 @@ const withHiddenEdits = (plan, observed) => {
 
 
 
-
-const unitValue = ({ service }, name) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? '';
+const unitValue = ({ service }, name) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(service.unit?.text ?? '').findLast(({ key }) => key === name)?.value ?? '';
 const hasSandbox = (host) => ['strict', 'full'].includes(unitValue(host, 'ProtectSystem'));
 const rootInOpenDataFindings = ({ adopted, dataDir, exposed = [], }) => {
 	if (adopted?.layout.serviceUser !== 'root')
 		return [];
-	const owned = (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
+	const owned = (0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(dataDir.exists && dataDir.owner !== 'root', adopted.layout.dataDir);
 	const open = exposed.filter(({ of }) => of === 'data' || of === 'wal').map(({ path }) => path);
 	return [...new Set([...open, ...owned])].map((path) => ({
 		kind: 'unsafe-directory',
 		problem: `runs etcd as root, but another user can write to ${path}, so a restore cannot safely work there`,
-		next: `unless another program needs that permission, ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_6__/* .giveToRootAdvice */ .l)(path)}`,
+		next: `unless another program needs that permission, ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .giveToRootAdvice */ .l)(path)}`,
 	}));
 };
 const UNIT_SANDBOX = 'ProtectSystem=full in its unit is a start';
@@ -24524,7 +24512,7 @@ const layoutFindings = (desired, host) => {
 		['service-user', given.serviceUser, layout.serviceUser],
 		[
 			'hardening',
-			(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .isGiven */ .qR)(desired, 'hardening') ? String(etcd.hardening) : undefined,
+			(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .isGiven */ .qR)(desired, 'hardening') ? String(etcd.hardening) : undefined,
 			String(hasSandbox(host)),
 		],
 	];
@@ -24533,17 +24521,17 @@ const layoutFindings = (desired, host) => {
 		.map(([input, asked, found]) => ({
 		kind: 'needs-own-layout',
 		problem: `another tool has set it up with ${input} ${found || 'none'}, and the inputs ask for ${asked || 'none'}`,
-		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .orOwnLayout */ .o4)(host)}`,
+		next: `leave ${input} out${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .orOwnLayout */ .o4)(host)}`,
 		// A new layout is a migration of its own, and refuses many changes that the same run may ask for.
 		advice: { set: { [input]: '' } },
 	}));
 };
 const adoptedUnitWarnings = (desired, host) => {
 	const { layout } = host.adopted;
-	const theirBinDir = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(host.adopted.program.path);
+	const theirBinDir = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(host.adopted.program.path);
 	const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {};
-	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .startOf */ .GH)(host));
-	const [sandbox, guard, move] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .fitsOwnLayout */ .N)(host)
+	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host));
+	const [sandbox, guard, move] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .fitsOwnLayout */ .N)(host)
 		? ['layout: own gives it one', 'layout: own prevents that', '; layout: own moves its files there']
 		: [
 			UNIT_SANDBOX,
@@ -24551,12 +24539,12 @@ const adoptedUnitWarnings = (desired, host) => {
 			'',
 		];
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandbox}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!hasSandbox(host), `etcd runs as ${layout.serviceUser} without a sandbox; ${sandbox}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
 			settings.value('initial-cluster-state') !== 'existing', `etcd would bootstrap an empty cluster if most members lost their disks; ${guard}`),
 		...rootInOpenDataFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${move}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${move}`),
 	];
 };
 const TOOLS = [
@@ -24573,27 +24561,27 @@ const ownerNote = (host) => {
 	const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n');
 	const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool';
 	const tool = TOOLS.find(([, trace]) => trace.test(text))?.[0] ?? other;
-	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_7__/* .startOf */ .GH)(host).units).program === ''
+	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host).units).program === ''
 		? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
 		: 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit';
 	return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`;
 };
 const overrideRemarks = (host, runs, unasked) => {
 	const { program, layout } = host.adopted;
-	const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .overridePaths */ .zY)(layout);
+	const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
 	const isHidden = layout.adopted?.program !== program.path && program.version !== '';
-	const isNewer = isHidden && runs !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([program.version], runs);
+	const isNewer = isHidden && runs !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], runs);
 	const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`;
 	const { changes = [], findings = [], unmet = [] } = unasked ?? {};
 	const inputs = unmet.join(' and ');
 	return {
-		notes: [ownerNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isHidden && !isNewer, hidden)],
+		notes: [ownerNote(host), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isHidden && !isNewer, hidden)],
 		warnings: [
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(isNewer, `${hidden}; set version to ${program.version} to follow it`),
-			...findings.map(({ problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .keepingFlags */ .Nl) `${problem}; ${next}`),
-			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(changes.length > 0 && findings.length === 0, unmet.length > 0
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(isNewer, `${hidden}; set version to ${program.version} to follow it`),
+			...findings.map(({ problem, next, setsFlags }) => ({ text: `${problem}; ${next}`, setsFlags })),
+			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(changes.length > 0 && findings.length === 0, unmet.length > 0
 				? `${dropIn} does not have the effect that ${inputs} once asked for (${changes.join(', ')}); deploy with ${inputs} again to correct that`
-				: `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${(0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_8__/* .hiddenEditAdvice */ .p)(host)}`),
+				: `${dropIn} hides later edits of its settings (${changes.join(', ')}); the next change of version or etcd-args applies them; to have them sooner, ${(0,_hidden_edits_js__WEBPACK_IMPORTED_MODULE_7__/* .hiddenEditAdvice */ .p)(host)}`),
 		],
 	};
 };
@@ -24611,6 +24599,7 @@ const overrideRemarks = (host, runs, unasked) => {
 /* harmony export */   OE: function() { return /* binding */ describeStateBeforeStep; },
 /* harmony export */   SM: function() { return /* binding */ refusalOfDivergence; },
 /* harmony export */   Z5: function() { return /* binding */ blocked; },
+/* harmony export */   ZC: function() { return /* binding */ findingAsMessage; },
 /* harmony export */   bG: function() { return /* binding */ findingsAsProblems; },
 /* harmony export */   jb: function() { return /* binding */ describeFinding; },
 /* harmony export */   mB: function() { return /* binding */ PLAN_NOT_APPROVED; },
@@ -24618,12 +24607,12 @@ const overrideRemarks = (host, runs, unasked) => {
 /* harmony export */   xG: function() { return /* binding */ aspectTitle; }
 /* harmony export */ });
 /* unused harmony export describeDifference */
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78663);
-/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
-/* harmony import */ var _finding_kind_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87269);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48720);
+/* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
+/* harmony import */ var _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78663);
+/* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _finding_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87269);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48720);
 
 
 
@@ -24646,14 +24635,14 @@ const STATE_AFTER_CA_STEP = {
 	drop: 'every member trusts only the new CA',
 };
 const planAgain = (operation) => {
-	const word = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .operationWord */ .MW)({ operation, mode: 'plan' });
+	const word = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode: 'plan' });
 	return {
 		next: `run the ${word} operation again, review it, and give its plan-digest`,
-		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .runOf */ .ng)(word),
+		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(word),
 	};
 };
 const PLAN_NOT_APPROVED = 'plan-not-approved';
-const unapprovedStepFailure = (differences, done) => new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
+const unapprovedStepFailure = (differences, done) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 	what: 'the next step has changes that are not in the plan approved by expect-plan',
 	state: describeStateBeforeStep(done),
 	...planAgain('deploy'),
@@ -24663,13 +24652,13 @@ const unapprovedStepFailure = (differences, done) => new _failure_js__WEBPACK_IM
 const blocked = (summary, { differences = [], findings = [] }) => ({ kind: 'blocked', differences, findings, summary });
 const blockedIfAny = (summary, findings) => findings.length === 0 ? undefined : blocked(summary, { findings });
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes';
-const blockedFailure = (plan, state = describeStateBeforeStep()) => new _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .Failure */ .HR({
+const blockedFailure = (plan, state = describeStateBeforeStep()) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 	what: plan.summary,
 	state,
-	next: plan.differences.length > 0 ? FINISH_FIRST : _failure_js__WEBPACK_IMPORTED_MODULE_3__/* .FIX_LISTED_PROBLEMS */ .LR,
+	next: plan.differences.length > 0 ? FINISH_FIRST : _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .FIX_LISTED_PROBLEMS */ .LR,
 	each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
 	problems: new Map([...plan.differences.map(differenceAsProblem), ...findingsAsProblems(plan.findings)]),
-	...(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .kindsAndAdviceOf */ .yK)(plan.findings),
+	...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .kindsAndAdviceOf */ .yK)(plan.findings),
 	member: firstMemberName(plan.findings.find(({ down }) => down === true)?.about),
 });
 const firstMemberName = (about) => about?.kind === 'members' ? about.names[0] : undefined;
@@ -24686,28 +24675,33 @@ const differenceAsProblem = (difference) => [
 	describeDifference(difference),
 	{ where: difference.member, what: `${aspectTitle(difference.aspect)}: ${difference.detail}` },
 ];
-const describeFinding = ({ about, problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)((0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .subjectName */ .wn)(about), (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${problem} (${next})`);
+const findingAsMessage = ({ about, problem, next, setsFlags }) => ({
+	subject: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .subjectName */ .wn)(about),
+	text: `${problem} (${next})`,
+	setsFlags,
+});
+const describeFinding = (finding) => (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(findingAsMessage(finding));
 const findingsAsProblems = (findings) => new Map(findings.map((finding) => {
 	const { about, problem, next, advice } = finding;
 	return [
 		describeFinding(finding),
 		{
-			where: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .subjectName */ .wn)(about),
+			where: (0,_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .subjectName */ .wn)(about),
 			what: problem,
 			next,
 			advice: advice && [advice],
-			...((0,_finding_kind_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyOf */ .S)(finding) === 'wait' && { nextRun: {} }),
+			...((0,_finding_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .remedyOf */ .S)(finding) === 'wait' && { nextRun: {} }),
 		},
 	];
 }));
 const refusalOfDivergence = ({ cluster }) => cluster?.divergence &&
-	blocked(_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED */ .TL, {
+	blocked(_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .DIVERGED */ .TL, {
 		findings: [
 			{
 				kind: 'data-diverged',
-				about: _plan_js__WEBPACK_IMPORTED_MODULE_5__/* .ABOUT_CLUSTER */ .Dw,
-				problem: (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .describeDivergence */ .SB)(cluster.divergence),
-				next: _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED_NEXT */ .$m,
+				about: _plan_js__WEBPACK_IMPORTED_MODULE_4__/* .ABOUT_CLUSTER */ .Dw,
+				problem: (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .describeDivergence */ .SB)(cluster.divergence),
+				next: _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_1__/* .DIVERGED_NEXT */ .$m,
 			},
 		],
 	});
@@ -25175,20 +25169,20 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 /* harmony export */ });
 /* unused harmony exports wantedFlags, tlsPolicyWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
-/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
-/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(78766);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(24984);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(75341);
-/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(61314);
-/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(14839);
-/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(6784);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(77913);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(7234);
+/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50163);
+/* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(24984);
+/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(53903);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(75341);
+/* harmony import */ var _etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(61314);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(9568);
+/* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(14839);
+/* harmony import */ var _differences_unit_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(6784);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(77913);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(7234);
 
 
 
@@ -25207,10 +25201,10 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 const nextStartOf = (desired, { environment }) => {
 	if (environment === undefined)
 		return undefined;
-	const unit = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .unitPath */ ._c)(desired.layout);
-	const unset = desired.etcd.keepProxy ? [] : _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .PROXY_VARIABLES */ .bD;
+	const unit = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(desired.layout);
+	const unset = desired.etcd.keepProxy ? [] : _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD;
 	return {
-		variables: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .nextStartVariables */ .fZ)(environment, { without: unit, unset }),
+		variables: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartVariables */ .fZ)(environment, { without: unit, unset }),
 		replaced: dropInCommand(environment),
 		missing: missingEnvironmentFiles(environment.given.filter(({ by }) => by !== unit)),
 	};
@@ -25218,7 +25212,7 @@ const nextStartOf = (desired, { environment }) => {
 const missingEnvironmentFiles = (rows) => rows
 	.filter(({ kind }) => kind === 'missing')
 	.map(({ file = '', by = '', line = 0 }) => ({ path: file, source: `${by}, line ${line}` }));
-const wantedFlags = (desired, member) => ((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .parseExecStart */ .z2)((0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .wantedUnit */ .uM)(desired, member)) ?? [])
+const wantedFlags = (desired, member) => ((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)((0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .wantedUnit */ .uM)(desired, member)) ?? [])
 	.slice(1)
 	.flatMap((word) => /^--([^=]+)=/.exec(word)?.[1] ?? []);
 const dropInCommand = ({ given }) => {
@@ -25226,7 +25220,7 @@ const dropInCommand = ({ given }) => {
 	const text = rows
 		.map((row, index) => (isContinuation(rows, index) ? '' : 'ExecStart=') + row.text)
 		.join('\n');
-	const argv = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .parseExecStart */ .z2)(`[Service]\n${text}\n`);
+	const argv = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)(`[Service]\n${text}\n`);
 	const first = rows.findLast(({ text: line }, index) => line !== '' && !isContinuation(rows, index));
 	return argv === undefined || first === undefined
 		? undefined
@@ -25242,27 +25236,27 @@ const environmentFindings = (desired, member, host) => {
 		...rejected,
 		...configFileFindings(start),
 		...variableConflictFindings(start, wantedFlags(desired, member)),
-		...dropInCommandFindings(start, (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .wantedUnit */ .uM)(desired, member), host),
+		...dropInCommandFindings(start, (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .wantedUnit */ .uM)(desired, member), host),
 		...missingFileFindings(start),
-		...forceFlagFindingsIn((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .resolveSettings */ .Mo)({ argv: start.replaced?.argv ?? [], variables: start.variables })),
+		...forceFlagFindingsIn((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ argv: start.replaced?.argv ?? [], variables: start.variables })),
 		...droppedVariableFindings(desired, host, start),
 	];
 };
 const flagValueFindings = (desired, member, host) => {
-	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .resolveSettings */ .Mo)({
-		argv: ['etcd', ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .memberFlags */ .mR)(desired, member).map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__/* .flagAsArgument */ .w3)],
+	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({
+		argv: ['etcd', ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)(desired, member).map(_etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__/* .flagAsArgument */ .w3)],
 		variables: nextStartOf(desired, host)?.variables ?? [],
 	});
-	return (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_10__/* .rejectedSettingFindings */ .bw)({ version: desired.release.version, settings }, { version: host.binaries.etcd?.version ?? '', settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .runningSettings */ .t)(host) });
+	return (0,_etcd_validation_validate_js__WEBPACK_IMPORTED_MODULE_9__/* .rejectedSettingFindings */ .bw)({ version: desired.release.version, settings }, { version: host.binaries.etcd?.version ?? '', settings: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .runningSettings */ .t)(host) });
 };
 const forceFlagFindings = (desired, host) => {
 	const start = host.adopted ? undefined : nextStartOf(desired, host);
 	// A drop-in may start another command than the unit.
-	return forceFlagFindingsIn(start?.replaced ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .resolveSettings */ .Mo)({ ...start, argv: start.replaced.argv }) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .unitSettings */ .Ys)(host));
+	return forceFlagFindingsIn(start?.replaced ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ ...start, argv: start.replaced.argv }) : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .unitSettings */ .Ys)(host));
 };
 const forceFlagFindingsIn = (settings) => {
 	const { value = '', source } = settings?.get('force-new-cluster') ?? {};
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(/^(?:1|t|true)$/i.test(value), {
 		kind: 'force-flag-left',
 		problem: `is started with force-new-cluster (${source}), which removes all other members from the cluster`,
 		next: `remove that setting there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
@@ -25278,19 +25272,20 @@ const settingsCheck = {
 };
 const RELOAD = `then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`;
 const configFileFindings = ({ variables }) => {
-	const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_8__/* .resolveSettings */ .Mo)({ argv: [], variables }).configFile;
+	const file = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_7__/* .resolveSettings */ .Mo)({ argv: [], variables }).configFile;
 	if (file === undefined)
 		return [];
 	return [
 		{
 			kind: 'config-file-variable',
 			problem: `ETCD_CONFIG_FILE makes etcd read all settings from ${file.source} and ignore its flags`,
-			next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`),
+			next: `remove that variable, move the settings that you need from the file to etcd-args, ${RELOAD}`,
+			setsFlags: [],
 		},
 	];
 };
 const variableConflictFindings = ({ variables }, flags) => {
-	const taken = new Map(flags.map((flag) => [(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .variableForFlag */ .oC)(flag), flag]));
+	const taken = new Map(flags.map((flag) => [(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .variableForFlag */ .oC)(flag), flag]));
 	return variables.flatMap((variable) => {
 		const flag = taken.get(variable.name);
 		if (flag === undefined)
@@ -25298,22 +25293,23 @@ const variableConflictFindings = ({ variables }, flags) => {
 		return [
 			{
 				kind: 'variable-conflicts-with-flag',
-				problem: `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .formatVariable */ .Sz)(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
+				problem: `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} is set in ${variable.source}, and etcd does not start if both a variable and its flag --${flag} are set, even to the same value`,
 				next: `unset it there, ${RELOAD}; the flag keeps the value from the inputs`,
 			},
 		];
 	});
 };
 const dropInCommandFindings = ({ replaced }, unitText, host) => {
-	const wanted = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .parseExecStart */ .z2)(unitText);
+	const wanted = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_8__/* .parseExecStart */ .z2)(unitText);
 	if (replaced === undefined || wanted === undefined)
 		return [];
 	const differs = replaced.argv[0] !== wanted[0] ||
-		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .flagChanges */ .Ut)(replaced.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(differs, {
+		(0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .flagChanges */ .Ut)(replaced.argv, unitText, { isBootstrap: !host.hasMemberData }).length > 0;
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(differs, {
 		kind: 'drop-in-replaces-command',
 		problem: `a drop-in overrides the command in its unit (${replaced.source})`,
-		next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`),
+		next: `move the flags that you need to etcd-args, remove ExecStart= from the drop-in, ${RELOAD}`,
+		setsFlags: [],
 	});
 };
 const missingFileFindings = ({ missing: files }) => files.map(({ path, source }) => ({
@@ -25323,7 +25319,7 @@ const missingFileFindings = ({ missing: files }) => files.map(({ path, source })
 }));
 const droppedVariableFindings = (desired, host, { variables }) => {
 	const runs = host.binaries.etcd?.version ?? '';
-	const used = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .processVariables */ .vO)(host.environment)) ?? [];
+	const used = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .processVariables */ .vO)(host.environment)) ?? [];
 	const { version } = desired.release;
 	return variables.flatMap((variable) => {
 		const why = whyIgnored(variable, version);
@@ -25333,8 +25329,9 @@ const droppedVariableFindings = (desired, host, { variables }) => {
 		return [
 			{
 				kind: 'variable-dropped',
-				problem: `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .formatVariable */ .Sz)(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
-				next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`),
+				problem: `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} (${variable.source}) is in use, and etcd ${version} ignores it (${why})`,
+				next: `unset it there, put what you still need in etcd-args, in the form that ${version} accepts, ${RELOAD}`,
+				setsFlags: [],
 			},
 		];
 	});
@@ -25342,8 +25339,8 @@ const droppedVariableFindings = (desired, host, { variables }) => {
 const whyIgnored = ({ name, value = '' }, version) => {
 	if (/^(?:|0|f|false|off)$/i.test(value))
 		return undefined;
-	const isNew = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_6__/* .isTooNew */ .lA)(version, { name: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .flagForVariable */ .oE)(name) ?? '', value });
-	return (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_4__/* .whyVariableIgnored */ .bB)(version, name, value) ?? (isNew ? 'it was added in a later minor' : undefined);
+	const isNew = (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_5__/* .isTooNew */ .lA)(version, { name: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .flagForVariable */ .oE)(name) ?? '', value });
+	return (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .whyVariableIgnored */ .bB)(version, name, value) ?? (isNew ? 'it was added in a later minor' : undefined);
 };
 const TLS_POLICIES = { tlsauth: ['all', 'no256ecc'], tlskex: ['all', 'no256ecc', 'pq'] };
 const REJECTED_KEY_TYPES = ['ecdsa-p256', 'ed25519'];
@@ -25356,26 +25353,26 @@ const tlsPolicyWarnings = ({ certificates }, variables) => {
 	const settings = new Map(value.split(',').map((one) => splitSetting(one)));
 	const unknown = Object.entries(TLS_POLICIES).flatMap(([name, values]) => {
 		const policy = settings.get(name) ?? '';
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(policy !== '' && !values.includes(policy), `GODEBUG has ${name}=${policy} (${source}), with which newer releases of etcd do not start; unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`);
 	});
 	if (settings.get('tlsauth') !== 'no256ecc')
 		return unknown;
 	const refuses = `GODEBUG has tlsauth=no256ecc (${source}), with which newer releases of etcd reject`;
-	const ca = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_11__/* .readCertificate */ .w$)(certificates.issuerPem ?? certificates.caPem)?.key ?? '';
+	const ca = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_10__/* .readCertificate */ .w$)(certificates.issuerPem ?? certificates.caPem)?.key ?? '';
 	return [
 		...unknown,
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(certificates.key), `${refuses} members' certificates with a key of type ${certificates.key}; set certificate-key to ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(REJECTED_KEY_TYPES.includes(ca), `${refuses} all certificates of a CA whose key is of type ${ca}; rotate the CA to one with ecdsa-p384, or unset it there, then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`),
 	];
 };
 const splitSetting = (setting) => {
 	const [name = '', value = ''] = setting.split('=');
 	return [name, value];
 };
-const PROXY_SETTINGS = [..._etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .PROXY_VARIABLES */ .bD, 'NO_PROXY', 'no_proxy'];
+const PROXY_SETTINGS = [..._etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD, 'NO_PROXY', 'no_proxy'];
 const environmentRemarks = (desired, observed) => {
 	const members = desired.members.map((member) => {
-		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_14__/* .hostOf */ .w4)(observed, member);
+		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 		const next = relevantVariables(nextStartOf(desired, host)?.variables ?? []);
 		const now = runningVariables(host);
 		return { member: member.name, now, next, used: now ?? next };
@@ -25387,35 +25384,38 @@ const environmentRemarks = (desired, observed) => {
 		warnings: [
 			...differing.map((name) => {
 				const values = members.map(({ member, used }) => `${member} ${describeVariable(used, name)}`);
-				return (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([], `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`);
+				return {
+					text: `the members do not run with the same ${name}: ${values.join(', ')}; set it for all members in etcd-args, and remove the variable`,
+					setsFlags: [],
+				};
 			}),
-			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, warning))),
+			...members.flatMap(({ member, next }) => tlsPolicyWarnings(desired, next).map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, warning))),
 		],
 		notes: members.flatMap(({ member, now, next, used }) => [
 			...used
 				.filter(({ name }) => !differing.includes(name))
-				.map((variable) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .formatVariable */ .Sz)(variable)} comes from ${variableSource(variable, next)}, and is in effect`)),
+				.map((variable) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} comes from ${variableSource(variable, next)}, and is in effect`)),
 			...names
 				.filter((name) => now !== undefined && normalisedValue(now, name) !== normalisedValue(next, name))
-				.map((name) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
+				.map((name) => (0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, `its next start changes ${name}: ${describeVariable(next, name)}`)),
 			...next.flatMap((variable) => {
-				const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_4__/* .whyVariableIgnored */ .bB)(version, variable.name, variable.value ?? '');
+				const why = (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__/* .whyVariableIgnored */ .bB)(version, variable.name, variable.value ?? '');
 				return why === undefined
 					? []
 					: [
-						(0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `etcd ${version} ignores ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .formatVariable */ .Sz)(variable)} in ${variable.source} (${why})`),
+						(0,_message_js__WEBPACK_IMPORTED_MODULE_14__/* .ofMember */ .mB)(member, `etcd ${version} ignores ${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .formatVariable */ .Sz)(variable)} in ${variable.source} (${why})`),
 					];
 			}),
 		]),
 	};
 };
 const runningVariables = ({ environment }) => {
-	const now = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .processVariables */ .vO)(environment);
+	const now = environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .processVariables */ .vO)(environment);
 	return now && relevantVariables(now);
 };
 const relevantVariables = (variables) => variables.filter(({ name, value }) => value !== '' &&
 	!PROXY_SETTINGS.includes(name) &&
-	!_differences_unit_js__WEBPACK_IMPORTED_MODULE_12__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .flagForVariable */ .oE)(name) ?? ''}`));
+	!_differences_unit_js__WEBPACK_IMPORTED_MODULE_11__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(`--${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .flagForVariable */ .oE)(name) ?? ''}`));
 const normalisedValue = (variables, name) => {
 	const value = variables.find((variable) => variable.name === name)?.value;
 	return /^true$/i.test(value ?? '') ? 'true' : /^false$/i.test(value ?? '') ? 'false' : value;
@@ -27121,17 +27121,17 @@ const shownPlan = (plan) => {
 /* harmony export */   u$: function() { return /* binding */ withoutOurDowngrade; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(24984);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(45084);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(24984);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(9568);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
 /*
  * Covers what a downgrade by one minor version needs besides a rolling restart, and who owns an enabled
  * downgrade. A run leaves a marker file on each host before it enables a downgrade, either to downgrade or to
@@ -27153,18 +27153,18 @@ const shownPlan = (plan) => {
 const downgradeTarget = (cluster) => cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo;
 const withoutOurDowngrade = (observed) => {
 	const { hosts, cluster } = observed;
-	if (cluster?.statuses === undefined || !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__/* .hasDowngradeNote */ .a)(hosts))
+	if (cluster?.statuses === undefined || !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDowngradeNote */ .a)(hosts))
 		return observed;
 	const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status);
 	return { ...observed, cluster: { ...cluster, statuses } };
 };
-const goesBackAMinor = (upgrade) => upgrade?.from.some(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .compareMinors */ .I2)(version, upgrade.to) > 0) === true;
+const goesBackAMinor = (upgrade) => upgrade?.from.some(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .compareMinors */ .I2)(version, upgrade.to) > 0) === true;
 const enabledDowngradeFindings = ({ cluster }, work) => {
 	const to = downgradeTarget(cluster);
-	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(to !== undefined, {
+	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(to !== undefined, {
 		kind: 'downgrade-enabled',
-		about: _plan_js__WEBPACK_IMPORTED_MODULE_7__/* .ABOUT_CLUSTER */ .Dw,
-		problem: `has a downgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(to ?? '')} enabled, which must end first${work ? `: ${work}` : ''}`,
+		about: _plan_js__WEBPACK_IMPORTED_MODULE_6__/* .ABOUT_CLUSTER */ .Dw,
+		problem: `has a downgrade to ${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(to ?? '')} enabled, which must end first${work ? `: ${work}` : ''}`,
 		next: `finish the downgrade, or run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl downgrade cancel`}`,
 	});
 };
@@ -27173,38 +27173,41 @@ const enablingFindings = (changes) => {
 	const runs = (changes.find((change) => !change.down) ?? changes[0])?.version ?? '';
 	// The tools of an unconfirmed change are reverted first.
 	const withOldTool = changes
-		.filter(({ host }) => !host.unconfirmed && ['3.4', '3.5'].includes((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .minorOf */ .Hs)(host.binaries.etcdctl?.version ?? '')))
+		.filter(({ host }) => !host.unconfirmed && ['3.4', '3.5'].includes((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_8__/* .minorOf */ .Hs)(host.binaries.etcdctl?.version ?? '')))
 		.map(({ member }) => member.name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(down.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(down.length > 0, {
 			kind: 'member-down',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...down),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...down),
 			problem: 'does not answer, and etcd prepares its data for an older minor only while all members are up',
 			next: `first deploy ${runs}, which starts it, then downgrade`,
 			advice: { set: { version: runs }, isFirst: true },
 			down: true,
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(withOldTool.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(withOldTool.length > 0, {
 			kind: 'downgrade-tool-missing',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...withOldTool),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withOldTool),
 			problem: 'has an etcdctl from before 3.6, which can neither enable a downgrade nor show its progress',
 			next: `replace it with that of ${runs}`,
 		}),
 	];
 };
-const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member, override, version }) => (override ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .desiredFor */ .ER)(desired, member), member))
-	.filter((flag) => (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isTooNew */ .lA)(desired.release.version, flag))
+const untranslatedFlagFindings = (desired, changes) => changes.flatMap(({ member, override, version }) => (override ? [] : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .desiredFor */ .ER)(desired, member), member))
+	.filter((flag) => (0,_etcd_releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .isTooNew */ .lA)(desired.release.version, flag))
 	.map(({ name, value }) => ({
 	kind: 'flag-unknown-to-release',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member.name),
-	problem: `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_5__/* .redactValue */ .FI)(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
-	next: desired.etcd.args.some((flag) => flag.name === name)
-		? 'if nothing needs it, take it out of etcd-args'
-		: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .settingFlags */ .KB)([name], `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`),
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member.name),
+	problem: `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(`--${name}`, value)} cannot be translated for etcd ${desired.release.version}`,
+	...(desired.etcd.args.some((flag) => flag.name === name)
+		? { next: 'if nothing needs it, take it out of etcd-args' }
+		: {
+			next: `if nothing needs it, first deploy ${version} with --${name} at its default in etcd-args`,
+			setsFlags: [name],
+		}),
 })));
-const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ member, host, version }) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value = '', source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)((0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isDropped */ .h0)(version, { name, value }) &&
-	!(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .isDropped */ .h0)(release.version, { name, value }) &&
-	(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .translateFlag */ .bE)(version, { name, value }) === undefined, (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member.name, `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`))));
+const revivedSettingWarnings = ({ release }, changes) => changes.flatMap(({ member, host, version }) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value = '', source }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)((0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isDropped */ .h0)(version, { name, value }) &&
+	!(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .isDropped */ .h0)(release.version, { name, value }) &&
+	(0,_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .translateFlag */ .bE)(version, { name, value }) === undefined, (0,_message_js__WEBPACK_IMPORTED_MODULE_11__/* .ofMember */ .mB)(member.name, `etcd ${version} ignores --${name} (${source}), and ${release.version} obeys it`))));
 
 
 /***/ }),
@@ -27356,7 +27359,7 @@ const limitPassedFinding = (upgrade, asked, undo) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   EM: function() { return /* binding */ oldLogPrecaution; },
-/* harmony export */   Jf: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__.Jf; },
+/* harmony export */   Jf: function() { return /* reexport safe */ _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__.Jf; },
 /* harmony export */   Oh: function() { return /* binding */ raftSnapshotsNeeded; },
 /* harmony export */   SS: function() { return /* binding */ snapshotObstacle; },
 /* harmony export */   Y0: function() { return /* binding */ snapshotsMustWait; },
@@ -27364,19 +27367,17 @@ const limitPassedFinding = (upgrade, asked, undo) => {
 /* harmony export */   qc: function() { return /* binding */ runsWithTemporaryFlag; },
 /* harmony export */   to: function() { return /* binding */ describeSnapshotObstacle; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
-/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
-/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(77559);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(42445);
-/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(49830);
-/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16905);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98872);
-/* harmony import */ var _downgrade_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(59854);
-
+/* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(94772);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
+/* harmony import */ var _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(75127);
+/* harmony import */ var _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77559);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
+/* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(49830);
+/* harmony import */ var _checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16905);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98872);
+/* harmony import */ var _downgrade_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(59854);
 
 
 
@@ -27393,8 +27394,8 @@ const raftSnapshotsNeeded = ({ hosts, cluster }) => {
 	if (cluster === undefined)
 		return undefined;
 	const { members, statuses = [] } = cluster;
-	const seen = hosts.filter(({ member }) => statuses.some((status) => status.member === member && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .canLoseMembers */ .Jf)(status.version)));
-	const next = seen.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'until-restart');
+	const seen = hosts.filter(({ member }) => statuses.some((status) => status.member === member && (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(status.version)));
+	const next = seen.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'until-restart');
 	if (next.length > 0) {
 		const names = next.map(({ member }) => member);
 		return {
@@ -27410,65 +27411,65 @@ const raftSnapshotsNeeded = ({ hosts, cluster }) => {
 		: undefined;
 };
 const beginsBeforeChange = ({ raftMembers }, cluster) => {
-	if ((0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeRaftAgreement */ .PX)(raftMembers, cluster.members) !== 'yes')
+	if ((0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, cluster.members) !== 'yes')
 		return false;
-	const now = (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .raftMembersOf */ .Qt)(cluster.members);
+	const now = (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .raftMembersOf */ .Qt)(cluster.members);
 	// Without a snapshot the log begins with the members of the bootstrap.
 	return raftMembers?.snapshot === undefined
-		? now.learners.length > 0 || (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__/* .computeClusterId */ .rt)(now.voters) !== cluster.clusterId
-		: !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .sameRaftMembers */ .XQ)(raftMembers.snapshot.raft, now);
+		? now.learners.length > 0 || (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_4__/* .computeClusterId */ .rt)(now.voters) !== cluster.clusterId
+		: !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .sameRaftMembers */ .XQ)(raftMembers.snapshot.raft, now);
 };
 const snapshotObstacle = (desired, observed) => {
 	const { hosts, cluster } = observed;
-	const [refused] = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_6__/* .authenticationFindings */ .NJ)(observed, 'make members save raft snapshots');
+	const [refused] = (0,_checks_authentication_js__WEBPACK_IMPORTED_MODULE_5__/* .authenticationFindings */ .NJ)(observed, 'make members save raft snapshots');
 	if (refused)
 		return refused;
 	const { statuses = [], members = [] } = cluster ?? {};
 	const silent = members.flatMap((row) => {
-		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_8__/* .listedAt */ .PL)(cluster, peerUrl) === row);
+		const member = desired.members.find(({ peerUrl }) => cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_7__/* .listedAt */ .PL)(cluster, peerUrl) === row);
 		const name = member?.name ?? (row.name || row.id);
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!statuses.some((status) => status.member === name), name);
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_9__/* .when */ .z)(!statuses.some((status) => status.member === name), name);
 	});
 	if (silent.length > 0) {
 		return {
 			kind: 'member-down',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...silent),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...silent),
 			problem: 'does not answer, and members can save raft snapshots only while all of them are up',
 			next: 'bring it back, then run deploy again',
 		};
 	}
-	const old = hosts.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'no');
+	const old = hosts.filter(({ raftMembers }) => (0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .judgeRaftAgreement */ .PX)(raftMembers, members) === 'no');
 	if (old.length > 0) {
 		return {
 			kind: 'old-members',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...old.map(({ member }) => member)),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...old.map(({ member }) => member)),
 			problem: 'already uses an outdated member list, and would save it in its raft snapshot',
 			next: 'repair that first',
 		};
 	}
-	const others = statuses.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .canLoseMembers */ .Jf)(version));
+	const others = statuses.filter(({ version }) => !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(version));
 	if (others.length > 0) {
 		return {
 			kind: 'mixed-minors',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...others.map(({ member }) => member)),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...others.map(({ member }) => member)),
 			problem: 'does not run etcd 3.6 yet, and members save raft snapshots only if all run the same minor version',
 			next: 'finish the upgrade first, without any other change',
 		};
 	}
-	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_9__/* .enabledDowngradeFindings */ .V7)(observed)[0];
+	return (0,_downgrade_js__WEBPACK_IMPORTED_MODULE_8__/* .enabledDowngradeFindings */ .V7)(observed)[0];
 };
-const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .SNAPSHOT_COUNT */ .DR.value;
+const runsWithTemporaryFlag = (host) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .runningSettings */ .t)(host)?.value(_etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.name) === _etcd_releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .SNAPSHOT_COUNT */ .DR.value;
 const oldLogPrecaution = (desired, observed, upgrade) => {
-	const hop = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__/* .HOPS */ .Jq.find(({ from }) => upgrade?.from.every(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(version) === from));
-	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_3__/* .oldLogObstacle */ .dU)(hop, upgrade.to)?.warning;
+	const hop = _etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .HOPS */ .Jq.find(({ from }) => upgrade?.from.every(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(version) === from));
+	const note = hop && upgrade?.minor && (0,_etcd_releases_upgrade_rules_js__WEBPACK_IMPORTED_MODULE_2__/* .oldLogObstacle */ .dU)(hop, upgrade.to)?.warning;
 	if (!note || observed.hosts.every(runsWithTemporaryFlag))
 		return undefined;
 	// Before 3.6, etcdctl cannot enable the downgrade that triggers the snapshots. The version of another
 	// tool's etcdctl is unknown, and is taken to match its etcd.
-	const hasTools = !observed.hosts.some(({ binaries }) => ['3.4', '3.5'].includes((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(binaries.etcdctl?.version ?? '')));
+	const hasTools = !observed.hosts.some(({ binaries }) => ['3.4', '3.5'].includes((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .minorOf */ .Hs)(binaries.etcdctl?.version ?? '')));
 	return hasTools && snapshotObstacle(desired, observed) === undefined ? 'save' : { note };
 };
-const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
+const describeSnapshotObstacle = ({ reason }, { about, problem, next }) => `${reason}. Members cannot save new raft snapshots now, which would prevent it: ${(0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .subjectName */ .wn)(about)} ${problem}; ${next}`;
 const snapshotsMustWait = (desired, observed) => raftSnapshotsNeeded(observed) !== undefined && snapshotObstacle(desired, observed) !== undefined;
 const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	const nothing = { changes, findings: [], notes: [], warnings: [] };
@@ -27480,7 +27481,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 	const running = restarted.filter(({ down }) => !down);
 	// One more restart is harmless for members outside `owed.next`, and for those that leave 3.6.
 	const isLost = running.some(({ member }) => owed.next.includes(member.name));
-	if (!isLost || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__/* .canLoseMembers */ .Jf)(desired.release.version)) {
+	if (!isLost || !(0,_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_0__/* .canLoseMembers */ .Jf)(desired.release.version)) {
 		return { ...nothing, warnings: [describeSnapshotObstacle(owed, hindrance)] };
 	}
 	if (running.length === restarted.length) {
@@ -27560,11 +27561,12 @@ const judgeRelease = (desired, { cluster, upgrade }, changes, later) => {
 const staleVersionAdvice = (to, runs) => runs.length > 0 && runs.every((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_9__/* .isDowngrade */ .qk)([version], to))
 	? `set version, or the variable that it comes from, to ${[...new Set(runs)].join(' or ')}, or leave it out`
 	: undefined;
-const releaseFinding = ({ reason, next, advice, }) => ({
+const releaseFinding = ({ reason, next, setsFlags, advice, }) => ({
 	kind: 'release-unreachable',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('version'),
 	problem: reason,
 	next,
+	setsFlags,
 	...(advice && { advice }),
 });
 const changesVersion = ({ release }, rolling) => rolling.some(({ version, keepsVersion }) => !keepsVersion && version !== release.version);
@@ -28921,9 +28923,9 @@ const membersWithEffect = (effect, { kind, items }) => {
 /* harmony export */   an: function() { return /* binding */ recentNote; },
 /* harmony export */   pK: function() { return /* binding */ hasOpenRestartTurn; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(54864);
-/* harmony import */ var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(7191);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(9568);
+/* harmony import */ var _checks_edits_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(54864);
+/* harmony import */ var _checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(7191);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(7234);
 
 
@@ -28938,8 +28940,8 @@ const bootFactsOf = ({ boots = [] }, name) => {
 const NOTE_COUNTS_MS = 20 * 3_600_000;
 const recentNote = ({ note }) => note && note.ageMs > -60_000 && note.ageMs < NOTE_COUNTS_MS ? note : undefined;
 const hasOpenRestartTurn = ({ boots = [] }, name) => boots.some((facts) => facts.member === name && recentNote(facts)?.hadEffect && facts.note?.isOpen);
-const unknownNeedWarning = ({ member, need }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member, `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`);
-const describeEdits = (member, edits) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member, `will start with edited settings, which no run can roll back: ${edits.join(', ')}`);
+const unknownNeedWarning = ({ member, need }) => (0,_message_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member, `cannot tell whether it needs a reboot, so it gets none: ${need?.reason ?? 'no reason was reported'}; install needs-restarting there, or set reboot-when to always`);
+const describeEdits = (member, edits) => (0,_message_js__WEBPACK_IMPORTED_MODULE_2__/* .ofMember */ .mB)(member, `will start with edited settings, which no run can roll back: ${edits.join(', ')}`);
 const pendingRelease = ({ cluster }, { member, binaries }) => {
 	const from = cluster?.statuses?.find((status) => status.member === member)?.version;
 	const to = binaries.etcd?.version;
@@ -28947,7 +28949,7 @@ const pendingRelease = ({ cluster }, { member, binaries }) => {
 };
 const hasNewerFiles = (desired, observed, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
-	return ((0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .pendingEdits */ .t)(desired, observed, member).length > 0 ||
+	return ((0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .pendingEdits */ .t)(desired, observed, member).length > 0 ||
 		pendingRelease(observed, host) !== undefined ||
 		host.service.needsReload ||
 		host.process?.caChangedSince === true);
@@ -28957,8 +28959,8 @@ const turnOf = (desired, observed, member) => {
 	const facts = bootFactsOf(observed, member.name);
 	const { need } = facts;
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_3__/* .hostOf */ .w4)(observed, member);
-	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_2__/* .hostsToRevive */ .Ml)(desired, observed).includes(host))
-		return { turn: 'first', reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_2__/* .describeFrozen */ .Gb)(host) };
+	if (!reboot && (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .hostsToRevive */ .Ml)(desired, observed).includes(host))
+		return { turn: 'first', reason: (0,_checks_frozen_js__WEBPACK_IMPORTED_MODULE_1__/* .describeFrozen */ .Gb)(host) };
 	// After a restart that failed, people correct the files of all members, also of those that were done.
 	const isDone = recentNote(facts)?.hadEffect === true &&
 		(reboot !== undefined || !hasNewerFiles(desired, observed, member));
@@ -28981,7 +28983,7 @@ const restartTurns = (desired, observed) => {
 		const [member, turn] = [one.name, turnOf(desired, observed, one)];
 		if (turn === undefined)
 			return [];
-		const edits = (0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_1__/* .pendingEdits */ .t)(desired, observed, one).map(({ shown }) => shown);
+		const edits = (0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_0__/* .pendingEdits */ .t)(desired, observed, one).map(({ shown }) => shown);
 		return [
 			{
 				member,
@@ -29915,16 +29917,15 @@ const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90863);
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(46501);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(65642);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(729);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25813);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(729);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(7234);
 
 
 
@@ -29936,22 +29937,21 @@ const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
 
 
 
-
-const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_3__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
-const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_3__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
+const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
+const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
 const authConfigOfRunningMember = (member, name, flags) => {
 	const readsNames = flags === undefined || hasCertificateLogin(flags);
 	const servedName = readsNames && servesGateway(flags ?? []) ? name : '';
 	return { member, readsNames, ownName: '', servedName, plainAt: [], isNew: false };
 };
 const effectiveFlags = (host) => host.environment?.process
-	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceSettings */ .xw)(host)?.known ?? [])
-	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.known ?? []);
+	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .serviceSettings */ .xw)(host)?.known ?? [])
+	: [(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .unitSettings */ .Ys)(host), (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)].flatMap((settings) => settings?.known ?? []);
 const authConfigsOf = (desired, observed) => desired.members.map((member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
 	const { adopted, files } = host;
 	const isTheirs = adopted !== undefined || host.runBy !== undefined;
-	const flags = isTheirs ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(desired, member), member);
+	const flags = isTheirs ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member);
 	const countsNames = !adopted || hasCertificateLogin(flags);
 	const readsNames = member.clientUrl.startsWith('https:') && countsNames;
 	const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`];
@@ -29960,16 +29960,16 @@ const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 	const isNew = !isTheirs && (file === undefined || 'names' in file || !host.hasMemberData);
 	const isKnown = readsNames && (isNew || !observed.users?.withOtherPair.includes(member.name));
 	const nameIn = (one) => isNew || (one && 'subject' in one)
-		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_10__/* .commonNameIn */ .cp)(desired.certificates.subject)
+		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)
 		: (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(one?.text ?? '');
 	return {
 		member: member.name,
 		readsNames,
 		ownName: isKnown ? nameIn(file) : '',
 		servedName: countsNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
-		plainAt: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isPlain, address)),
+		plainAt: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isPlain, address)),
 		isNew,
-		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
+		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
 	};
 });
 const ownNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
@@ -30001,36 +30001,37 @@ const lockOutFindings = (desired, auth) => {
 	];
 	const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(endsOn && !seen.isOn && etcdUser === undefined && nameless.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && !seen.isOn && etcdUser === undefined && nameless.length > 0, {
 			kind: 'no-login-of-action',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...nameless),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...nameless),
 			problem: 'would not identify this action by a certificate, so authentication would lock it out',
 			next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(endsOn && byCertificate.length > 0 && deaf.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && byCertificate.length > 0 && deaf.length > 0, {
 			kind: 'certificates-name-nobody',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(...deaf),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...deaf),
 			problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
-			next: (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_2__/* .settingFlags */ .KB)(['client-cert-auth'], 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args'),
+			next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
+			setsFlags: ['client-cert-auth'],
 		}),
-		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(own.includes(name) && !isRoot, {
+		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(own.includes(name) && !isRoot, {
 			kind: 'user-is-the-action',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('users'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
 			next: 'give it root: true, or give the client another name',
 		})),
-		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(seen.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...own].includes(user), {
+		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(seen.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...own].includes(user), {
 			kind: 'user-takes-no-password',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutInput */ .qj)('users'),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
 			next: 'declare a user of another name with root: true and login: password',
 		})),
 		...(seen.isOn && etcdUser === undefined ? newNameFindings(authConfigs, seen) : []),
 	];
 };
-const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, ownName, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === ownName && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl)), {
+const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, ownName, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === ownName && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl)), {
 	kind: 'new-name-without-root',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_7__/* .aboutMembers */ .zp)(member),
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
 	...(ownName === ''
 		? {
 			problem: 'would get a certificate without a common name (CN), so this action would be locked out',
@@ -30055,16 +30056,16 @@ const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ membe
 /* harmony export */   f0: function() { return /* binding */ riskWarnings; },
 /* harmony export */   i: function() { return /* binding */ quotaOfMember; }
 /* harmony export */ });
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(53903);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(45084);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(87357);
+/* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(49024);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(97918);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42445);
-/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(42204);
-/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(70640);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(42445);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
+/* harmony import */ var _checks_environment_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(42204);
+/* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(70640);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(7234);
 
 
@@ -30089,9 +30090,9 @@ const riskySettings = (desired, host, keepsUnit = false) => [
 	})),
 	...variableRisks(desired, host),
 ];
-const riskWarnings = (desired, host, keepsUnit = false) => riskySettings(desired, host, keepsUnit).map(({ text }) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(host.member, text));
-const isNeededForTls = (host, name) => (name === 'auto-tls' || name === 'peer-auto-tls') && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_5__/* .usesAutoTls */ .l3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.known ?? [], name);
-const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value, from }) => {
+const riskWarnings = (desired, host, keepsUnit = false) => riskySettings(desired, host, keepsUnit).map(({ text }) => (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(host.member, text));
+const isNeededForTls = (host, name) => (name === 'auto-tls' || name === 'peer-auto-tls') && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.known ?? [], name);
+const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host)?.all ?? []).flatMap(({ name, value, from }) => {
 	if (value === undefined || from === 'variable' || isNeededForTls(host, name))
 		return [];
 	const dashed = `--${name}`;
@@ -30099,44 +30100,44 @@ const flagRisks = ({ etcd }, host) => ((0,_etcd_settings_settings_js__WEBPACK_IM
 	const danger = describeRisk({ name, value }, isAsked);
 	return danger === undefined
 		? []
-		: [{ name, flag: `${dashed}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_4__/* .redactValue */ .FI)(dashed, value)}`, danger, isAsked }];
+		: [{ name, flag: `${dashed}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__/* .redactValue */ .FI)(dashed, value)}`, danger, isAsked }];
 });
 const variableRisks = (desired, host) => {
-	const next = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_7__/* .nextStartOf */ .fp)(desired, host)?.variables ?? [];
-	const now = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .processVariables */ .vO)(host.environment)) ?? [];
+	const next = (0,_checks_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartOf */ .fp)(desired, host)?.variables ?? [];
+	const now = (host.environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .processVariables */ .vO)(host.environment)) ?? [];
 	const all = new Map([...now, ...next].map((variable) => [variable.name, variable]));
 	return [...all.values()].flatMap((variable) => {
-		const name = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .flagForVariable */ .oE)(variable.name);
+		const name = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .flagForVariable */ .oE)(variable.name);
 		if (name === undefined || isNeededForTls(host, name))
 			return [];
 		const danger = describeRisk({ name, value: variable.value ?? '' });
-		const text = `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .formatVariable */ .Sz)(variable)} (${variable.source}) ${danger}; unset it there, then run the restart operation`;
+		const text = `${(0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_2__/* .formatVariable */ .Sz)(variable)} (${variable.source}) ${danger}; unset it there, then run the restart operation`;
 		return danger === undefined ? [] : [{ name, text }];
 	});
 };
 const describeRisk = (flag, isAsked = false) => {
 	if (flag.value === '')
 		return undefined;
-	const rule = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .matchingRules */ .vB)(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'));
-	return rule && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .clauseWithFix */ .T2)(rule);
+	const rule = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .matchingRules */ .vB)(flag).find(({ risk, verdict }) => risk === true || (isAsked && verdict === 'kept'));
+	return rule && (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .clauseWithFix */ .T2)(rule);
 };
 const otherEtcdNotes = (desired, observed) => desired.members.flatMap((member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member);
 	const others = [
-		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .runningOtherEtcds */ .T1)(desired, member, host).filter((other) => !(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .conflictsWithMember */ ._r)(other)),
-		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_8__/* .dormantOthers */ .n$)(desired, member, host),
+		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .runningOtherEtcds */ .T1)(desired, member, host).filter((other) => !(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .conflictsWithMember */ ._r)(other)),
+		...(0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_7__/* .dormantOthers */ .n$)(desired, member, host),
 	];
 	return [
 		...others.map(({ name }) => `also on this host: ${name}; left alone`),
 		...(host.unsearched ?? []).map((what) => `another etcd may be here, because reading its ${what} took too long`),
-	].map((note) => (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)(member.name, note));
+	].map((note) => (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member.name, note));
 });
 const fullDatabases = (observed) => (observed.cluster?.statuses ?? [])
-	.filter(({ member, dbSize = 0 }) => (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .isNearQuota */ .Bw)(dbSize, quotaOfMember(observed, member)))
+	.filter(({ member, dbSize = 0 }) => (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .isNearQuota */ .Bw)(dbSize, quotaOfMember(observed, member)))
 	.map(({ member }) => member);
 const quotaOfMember = ({ hosts }, member) => {
 	const host = hosts.find((one) => one.member === member);
-	const settings = host?.quotaBytes ? undefined : host && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_6__/* .runningSettings */ .t)(host);
+	const settings = host?.quotaBytes ? undefined : host && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .runningSettings */ .t)(host);
 	return settings?.quota ?? (0,_etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_10__/* .quotaFor */ .Sv)(host?.quotaBytes);
 };
 
@@ -30151,15 +30152,13 @@ const quotaOfMember = ({ hosts }, member) => {
 /* harmony export */   Y5: function() { return /* binding */ sandboxWarning; },
 /* harmony export */   YI: function() { return /* binding */ settingWarnings; }
 /* harmony export */ });
-/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
-/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(45084);
-/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87357);
-/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
-/* harmony import */ var _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(58070);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(77913);
-
+/* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
+/* harmony import */ var _etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15927);
+/* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
+/* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
+/* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
+/* harmony import */ var _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(58070);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 
 
 
@@ -30168,13 +30167,13 @@ const quotaOfMember = ({ hosts }, member) => {
 
 
 const settingWarnings = (settings, isInContainer = false) => {
-	const plain = (flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .socketsOf */ .mg)(settings, flag).filter(({ isPlain }) => isPlain);
-	const onNetwork = (flag) => plain(flag).filter(({ address }) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .isLoopbackAddress */ .Ow)(address));
+	const plain = (flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)(settings, flag).filter(({ isPlain }) => isPlain);
+	const onNetwork = (flag) => plain(flag).filter(({ address }) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .isLoopbackAddress */ .Ow)(address));
 	const isOpen = onNetwork('listen-client-urls').length + onNetwork('listen-peer-urls').length > 0;
 	const [local] = plain('listen-client-urls');
-	const canClose = !isInContainer && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .servesClientsWithTls */ .YR)(settings);
+	const canClose = !isInContainer && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .servesClientsWithTls */ .YR)(settings);
 	const canUseTls = !isInContainer && settings.some(({ name, value }) => name === 'cert-file' && value !== '');
-	const hasAutoTls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__/* .servesWithAutoTls */ .d1)(settings);
+	const hasAutoTls = (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .servesWithAutoTls */ .d1)(settings);
 	const wayOut = isInContainer || hasAutoTls
 		? `no input changes that ${isInContainer ? 'in a container' : 'beside auto-tls'}`
 		: !canClose
@@ -30193,17 +30192,19 @@ const settingWarnings = (settings, isInContainer = false) => {
 					`unless authentication is on, every user of the host can read and write all data without a certificate, at port ${local.port} of loopback${canClose ? '; local-http-listener: false closes it' : ''}`,
 				]
 				: []),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .usesAutoTls */ .l3)(settings, 'auto-tls') || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_3__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls'), 'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)((0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'auto-tls') || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls'), 'etcd makes its own certificates (auto-tls), which encrypt but authenticate nobody, so unless authentication is on, anyone who can reach it can read and write all data; no input changes that in a running cluster'),
 		...metricsPorts.map((port) => `anyone who can reach port ${port} can read the metrics, which name members and show what they do; let only your monitoring in${canUseTls ? ', or write https in metrics-urls, which requires a client certificate' : ''}`),
 		...settings.flatMap(({ name, value }) => {
-			const clause = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .weaknessOf */ .v0)({ name, value });
-			return clause === undefined ? [] : (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .keepingFlags */ .Nl) `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__/* .redactValue */ .FI)(`--${name}`, value)} ${clause}`;
+			const { clause, setsFlags } = (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .weaknessOf */ .v0)({ name, value }) ?? {};
+			return clause === undefined
+				? []
+				: { text: `--${name}=${(0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(`--${name}`, value)} ${clause}`, setsFlags };
 		}),
 	];
 };
 const sandboxWarning = (isOurs, settings = []) => {
 	const hasCas = ['trusted-ca-file', 'peer-trusted-ca-file'].every((flag) => settings.some(({ name, value }) => name === flag && value !== ''));
-	const advice = isOurs ? 'hardening: true gives it one' : hasCas ? 'layout: own gives it one' : _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_5__/* .UNIT_SANDBOX */ .Tu;
+	const advice = isOurs ? 'hardening: true gives it one' : hasCas ? 'layout: own gives it one' : _adopted_remarks_js__WEBPACK_IMPORTED_MODULE_4__/* .UNIT_SANDBOX */ .Tu;
 	return `etcd runs without a sandbox; ${advice}`;
 };
 const unprovenSwitchWarning = (timer) => `a deploy has enabled authentication, and has not verified the logins; ${timer === 'runs' ? 'unless that deploy is still running, a timer on this host disables it again' : 'its timer is gone, so the next deploy disables it'}; deploy with authentication set to true to finish that`;
@@ -30219,24 +30220,29 @@ const unprovenSwitchWarning = (timer) => `a deploy has enabled authentication, a
 /* harmony export */   j: function() { return /* binding */ limitedAnnotations; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48992);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(9568);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48992);
+
 
 
 const MAX_SHOWN = 10;
 const limitedAnnotations = (show, limit = MAX_SHOWN) => {
 	const all = [];
+	const texts = [];
 	let ended = 0;
 	return {
 		all,
 		add: (message) => {
-			if (all.includes(message))
+			const text = (0,_message_js__WEBPACK_IMPORTED_MODULE_1__/* .renderMessage */ .e4)(message);
+			if (texts.includes(text))
 				return;
 			all.push(message);
+			texts.push(text);
 			if (all.length < limit)
-				show(message);
+				show(text);
 		},
 		end: () => {
-			const rest = all.slice(Math.max(limit - 1, ended));
+			const rest = texts.slice(Math.max(limit - 1, ended));
 			ended = all.length;
 			if (rest.length === 1)
 				show(rest[0]);
@@ -30257,7 +30263,7 @@ const failureDetails = ({ member, serviceName, status, journal, isOfCrash, }) =>
 const quoteOutput = (text, cut) => {
 	const lines = text
 		.split('\n')
-		.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_1__/* .inert */ .tJ)(stripColours(line)).trimEnd())
+		.map((line) => (0,_text_js__WEBPACK_IMPORTED_MODULE_2__/* .inert */ .tJ)(stripColours(line)).trimEnd())
 		.filter((line) => line !== '');
 	return lines.length === 0
 		? ['  | (no output)']
@@ -30546,12 +30552,12 @@ const errorParts = (error, redact) => {
 	const parts = error instanceof failure/* Failure */.HR ? masked(error.facts.whatInParts) : undefined;
 	const known = new Map(masked(problemsByText(error)));
 	const hosts = masked((0,failure/* errorChain */.eB)(error).flatMap((one) => (one instanceof failure/* Failure */.HR && one.facts.hosts) || []));
-	const causes = splitCauses(why, error instanceof failure/* Failure */.HR ? masked(error.facts.causes) : undefined);
+	const causes = (error instanceof failure/* Failure */.HR && masked(error.facts.causes)) || [{ text: why }];
 	const items = [...(parts?.items ?? []), ...each].map((text) => known.get(text) ?? { what: (0,failure/* withoutStop */.f6)(text) });
 	return {
 		what: parts?.what ?? what,
 		where,
-		causes: mergeCauses(causes, hosts),
+		causes: mergeCauses(causes.filter(({ text }) => text !== ''), hosts),
 		state: state ?? parts?.state,
 		next,
 		nextRun,
@@ -30563,11 +30569,6 @@ const shownFacts = (error) => ({
 	...(0,failure/* failureFacts */._2)(error),
 	nextRun: error instanceof failure/* Failure */.HR ? error.facts.nextRun : undefined,
 });
-const splitCauses = (why, causes = []) => {
-	const known = `${causes.map(({ text }) => text).join('; ')}; `;
-	const all = `${why}; `.startsWith(known) ? [...causes, { text: why.slice(known.length) }] : [{ text: why }];
-	return all.filter(({ text }) => text !== '');
-};
 const problemsByText = (error) => {
 	if (error instanceof AggregateError)
 		return error.errors.flatMap(problemsByText);
@@ -30659,7 +30660,8 @@ const listItemLines = (item, commandFor) => [
 /* harmony export */ });
 /* unused harmony export reportDocument */
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(10415);
+/* harmony import */ var _health_verdict_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(10415);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(9568);
 /* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
 /* harmony import */ var _plan_finding_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87269);
 /* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(93095);
@@ -30668,6 +30670,7 @@ const listItemLines = (item, commandFor) => [
 /* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(59834);
 /* harmony import */ var _recorded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(35156);
 /* harmony import */ var _status_table_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49187);
+
 
 
 
@@ -30703,16 +30706,22 @@ const planDocument = (plan) => plan.kind === 'blocked'
 		})),
 	}
 	: {
-		...withReportedStages(plan),
+		...reportedSteps(plan),
 		...continuationFields(plan),
 		kind: KIND_IN_REPORT[(0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_3__/* .planKind */ .yM)(plan)],
 		differences: [],
 		findings: [],
 	};
-const withReportedStages = ({ steps, ...plan }) => ({
-	...plan,
-	stages: plan.stages.map(_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .asReported */ .Kl),
-	...(steps && { steps: steps.map((step) => ({ ...step, stages: step.stages.map(_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .asReported */ .Kl) })) }),
+const reportedSteps = ({ steps, ...plan }) => ({
+	...reportedStep(plan),
+	...(steps && { steps: steps.map(reportedStep) }),
+});
+const reportedStep = (step) => ({
+	...step,
+	stages: step.stages.map(_plan_stage_js__WEBPACK_IMPORTED_MODULE_8__/* .asReported */ .Kl),
+	...(step.clientEffects && { clientEffects: step.clientEffects.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4) }),
+	...(step.notes && { notes: step.notes.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4) }),
+	...(step.warnings && { warnings: step.warnings.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4) }),
 });
 const continuationFields = (plan) => {
 	if ((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_4__/* .bringsMembersBack */ .U1)(plan))
@@ -30742,13 +30751,13 @@ const allFields = (outcome) => ({
 	next: outcome.failure?.next ?? null,
 	failed: outcome.failure ?? null,
 	cancelled: outcome.cancelled ?? false,
-	warnings: outcome.warnings,
+	warnings: outcome.warnings.map(_message_js__WEBPACK_IMPORTED_MODULE_9__/* .renderMessage */ .e4),
 	before: outcome.before ?? null,
 	lastSeen: outcome.lastSeen ?? null,
 	roll: outcome.roll ?? null,
 	defragmented: outcome.defragmented ?? null,
 	phases: outcome.phases ?? null,
-	verdict: outcome.verdict ? { ...outcome.verdict, problems: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_9__/* .problemTexts */ .iy)(outcome.verdict.problems) } : null,
+	verdict: outcome.verdict ? { ...outcome.verdict, problems: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_10__/* .problemTexts */ .iy)(outcome.verdict.problems) } : null,
 	...(outcome.readings && { status: (0,_status_table_js__WEBPACK_IMPORTED_MODULE_7__/* .statusAtAGlance */ .t_)(outcome) }),
 	...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
 	plan: outcome.plan ? planDocument(outcome.plan) : null,
@@ -31435,15 +31444,17 @@ const endpointFields = (health) => ({
 /* harmony export */   u8: function() { return /* binding */ effectsOnClients; },
 /* harmony export */   uu: function() { return /* binding */ stepsToShow; }
 /* harmony export */ });
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(98898);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47891);
+/* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(98898);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
 /* harmony import */ var _plan_findings_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(77913);
 /* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48720);
 /* harmony import */ var _plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(66128);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
 /* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70021);
+
 
 
 
@@ -31471,12 +31482,15 @@ const effectsOnClients = (plan) => (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .
 const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).map(({ notes = [], ...step }, index, steps) => {
 	const shown = [
 		...irreversibleChanges(plan),
-		...steps.slice(0, index).flatMap((other) => other.notes ?? []),
+		...steps
+			.slice(0, index)
+			.flatMap((other) => other.notes ?? [])
+			.map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4),
 	];
-	return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(note)) };
+	return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes((0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(note))) };
 });
 const answer = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
-const hasStage = (plan, ...kinds) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), ...kinds).length > 0;
+const hasStage = (plan, ...kinds) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), ...kinds).length > 0;
 const versions = (plan) => {
 	const upgrades = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ upgrade }) => upgrade ?? []);
 	const [first] = upgrades;
@@ -31498,7 +31512,7 @@ const unfinishedTurns = ({ stages }) => answer('Unfinished from an earlier run',
 const stagedRollout = (plan) => {
 	const { remaining = [] } = plan;
 	const { upgrade } = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).find(({ rollout }) => rollout !== undefined) ?? {};
-	const previous = upgrade?.minor ? (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .lowestVersion */ .fN)(upgrade.from.map(({ version }) => version)) : '';
+	const previous = upgrade?.minor ? (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .lowestVersion */ .fN)(upgrade.from.map(({ version }) => version)) : '';
 	return [
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(remaining.length > 0, { about: 'Left for a later run (stop-after)', text: remaining.join(', ') }),
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(previous !== '', { about: 'To undo', text: `deploy version ${previous} without stop-after` }),
@@ -31510,12 +31524,12 @@ const irreversibleChanges = (plan) => {
 	return [
 		...(0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).map(_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .describeCompletedUpgrade */ .Ft),
 		...lines.filter(({ weight }) => weight === 'irreversible').map(({ title }) => title),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(deletions > 0, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .count */ .U9)(deletions, 'deletion')} of older snapshots or data`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(deletions > 0, `${(0,_text_js__WEBPACK_IMPORTED_MODULE_8__/* .count */ .U9)(deletions, 'deletion')} of older snapshots or data`),
 	];
 };
 const impactOfAllSteps = (plan) => {
 	const steps = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan);
-	const restarts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_8__/* .groupBy */ .$)((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
+	const restarts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_9__/* .groupBy */ .$)((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
 	return [
 		{ about: `Restarts in all ${steps.length} steps`, text: restarts.join(', ') || 'none' },
 		...answer('Quorum', steps.flatMap(({ quorum }) => quorum?.note ?? [])),
@@ -31545,7 +31559,7 @@ const formatLimit = (ms) => (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .f
 const onFailure = (plan) => {
 	if (!hasStage(plan, ...SOAKED, ...RENEWALS, 'relocate', 'remove'))
 		return [];
-	const minors = (0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).flatMap(({ to, removed }) => (0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(removed.length === 0, (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_6__/* .minorOf */ .Hs)(to)));
+	const minors = (0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).flatMap(({ to, removed }) => (0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(removed.length === 0, (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(to)));
 	const exception = minors.length === 0 ? '' : `, except the last one to reach ${minors.join(' or ')} once it has served`;
 	return [
 		'the run stops before the next member',
@@ -32321,16 +32335,17 @@ const reasonsForUnknowns = ({ from, members, snapshots, clusterId }) => {
 /* harmony export */   an: function() { return /* binding */ describeImpact; },
 /* harmony export */   et: function() { return /* binding */ allMemberNames; },
 /* harmony export */   io: function() { return /* binding */ stageLines; },
+/* harmony export */   jw: function() { return /* binding */ mergeMessages; },
 /* harmony export */   r2: function() { return /* binding */ mergeSentences; }
 /* harmony export */ });
 /* unused harmony export nameMembers */
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(65642);
-/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(93095);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
+/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
-/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87452);
+/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87452);
 
 
 
@@ -32338,10 +32353,11 @@ const reasonsForUnknowns = ({ from, members, snapshots, clusterId }) => {
 
 
 
-const mergeSentences = (sentences) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(sentences.map(_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .partsOf */ .CI), ({ member, text }) => `${member === undefined} ${text}`).map((group) => {
-	const [members, { text }] = [new Set(group.flatMap(({ member }) => member ?? [])), group[0]];
-	return members.size === 0 ? text : (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_0__/* .ofMember */ .mB)([...members].join(', '), text);
+const mergeMessages = (messages) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(messages.map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .partsOf */ .CI), ({ subject, text }) => `${subject === undefined} ${text}`).map((group) => {
+	const [subjects, { text }] = [new Set(group.flatMap(({ subject }) => subject ?? [])), group[0]];
+	return subjects.size === 0 ? text : (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)([...subjects].join(', '), text);
 });
+const mergeSentences = (messages) => mergeMessages(messages).map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4);
 const nameMembers = (members, allMembers, noun) => members.length > 1 && members.length === allMembers.length
 	? `all ${members.length} ${noun}s`
 	: members.join(', ');
@@ -32359,7 +32375,7 @@ const allMemberNames = (stages) => [
 	...new Set((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(stages, 'guard', 'verify')),
 ];
 const linesOfStage = ({ kind, items }, allMembers) => {
-	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...words } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_4__/* .STAGES */ .an[kind].words;
+	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...words } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].words;
 	const worded = items.map((item) => ({
 		member: item.member,
 		action: typeof action === 'string' ? action : action(item),
@@ -32367,7 +32383,7 @@ const linesOfStage = ({ kind, items }, allMembers) => {
 		reason: reason ?? item.reason,
 		weight: weightOf(words, item),
 	}));
-	const lines = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(worded, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
+	const lines = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(worded, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
 		const [{ action, detail, reason, weight }] = group;
 		const members = group.map(({ member }) => member);
 		const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`;
@@ -32387,7 +32403,7 @@ const weightOf = ({ housekeeping, irreversible }, item) => {
 		return 'housekeeping';
 	return (typeof irreversible === 'function' ? irreversible(item) : irreversible) ? 'irreversible' : undefined;
 };
-const mergeFileChanges = (files, allMembers) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(files.flatMap(withSomethingToShow), ({ path, diff }) => JSON.stringify([path, diff.map(withoutContext)])).map((group) => {
+const mergeFileChanges = (files, allMembers) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(files.flatMap(withSomethingToShow), ({ path, diff }) => JSON.stringify([path, diff.map(withoutContext)])).map((group) => {
 	const [{ path, diff }] = group;
 	const members = group.map(({ member }) => member);
 	const lines = diff.map((line, at) => (group.every((one) => one.diff[at] === line) ? line : LEFT_OUT));
@@ -32408,18 +32424,18 @@ const obstaclesOf = ({ differences, findings }) => {
 	const all = [
 		...differences.map(({ member, aspect, detail }) => ({
 			who: member,
-			problem: `${(0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .aspectTitle */ .xG)(aspect)}: ${detail}`,
+			problem: `${(0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__/* .aspectTitle */ .xG)(aspect)}: ${detail}`,
 			next: '',
 		})),
-		...findings.map(({ about, problem, next }) => ({ who: (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .subjectName */ .wn)(about), problem, next })),
+		...findings.map(({ about, problem, next }) => ({ who: (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .subjectName */ .wn)(about), problem, next })),
 	];
-	return (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__/* .groupBy */ .$)(all, ({ problem, next }) => JSON.stringify([problem, next])).map((group) => ({
+	return (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(all, ({ problem, next }) => JSON.stringify([problem, next])).map((group) => ({
 		...group[0],
 		who: [...new Set(group.map(({ who }) => who))].join(', '),
 	}));
 };
 const describeImpact = (plan) => {
-	if ((0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_2__/* .planKind */ .yM)(plan) !== 'change')
+	if ((0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .planKind */ .yM)(plan) !== 'change')
 		return [];
 	if ((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(plan.stages, 'shut-down').length > 0)
 		return [{ about: 'Stops', text: 'all members, permanently' }];
@@ -33989,12 +34005,13 @@ const memberToShow = (run, member, down) => {
 		.map(({ name }) => name);
 	return [member, ...sick].find(isDown) ?? member;
 };
-const withCauses = (run, { why }, down) => {
+const withCauses = (run, { why, causes }, down) => {
 	const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site);
 	const lost = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)}`).map(describeRefusedStart);
-	const causes = [...down.map((one) => one.why), ...lost].filter((cause) => cause !== '' && why?.includes(cause) !== true);
+	const added = [...down.map((one) => one.why), ...lost].filter((cause) => cause !== '' && why?.includes(cause) !== true);
 	return {
-		why: [why, ...causes].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
+		why: [why, ...added].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
+		causes: causes && [...causes, { text: added.join('; ') }],
 		...adviceForDown(run, down),
 	};
 };
@@ -35324,6 +35341,8 @@ var signal = __webpack_require__(34144);
 var lock = __webpack_require__(62703);
 // EXTERNAL MODULE: ./src/host/turn-marker.ts
 var turn_marker = __webpack_require__(66538);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/observe/health/host-signals.ts
 var host_signals = __webpack_require__(90605);
 // EXTERNAL MODULE: ./src/cluster/roll/history.ts
@@ -35456,6 +35475,7 @@ var sites = __webpack_require__(33680);
 
 
 
+
 const LOSES_DATA = ['force-new-cluster', 'unsafe-no-fsync'];
 const runningWarnings = (desired, host, discovery) => {
 	const [config, isInContainer] = [discovery?.config, discovery?.pems.isInContainer];
@@ -35466,7 +35486,7 @@ const runningWarnings = (desired, host, discovery) => {
 	const risks = (0,warnings_risks/* riskySettings */.e8)(desired, { ...host, config }, !isOurs);
 	const advice = [
 		...risks.flatMap(({ name, text }) => (LOSES_DATA.includes(name) ? [] : text)),
-		...(0,weak_settings/* settingWarnings */.YI)(settings ?? [], isInContainer),
+		...(0,weak_settings/* settingWarnings */.YI)(settings ?? [], isInContainer).map(message/* renderMessage */.e4),
 		...(host.isUnconfined ? [(0,weak_settings/* sandboxWarning */.Y5)(isOurs, settings)] : []),
 	];
 	const warnings = [
@@ -42204,4 +42224,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -342,11 +342,11 @@ const describeCause = (inputs, isOtherRelease, asked) => {
 /* harmony export */ });
 /* unused harmony export healthBaselineWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(65642);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(74445);
-/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13817);
-/* harmony import */ var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(67645);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48720);
+/* harmony import */ var _stage_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(74445);
+/* harmony import */ var _dependents_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13817);
+/* harmony import */ var _unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(67645);
 
 
 
@@ -354,27 +354,27 @@ const describeCause = (inputs, isOtherRelease, asked) => {
 
 
 const healthBaselineWarnings = (stages, hosts) => {
-	const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
+	const firstGate = stages.findIndex((stage) => (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)([stage], 'roll', 'relocate', 'restart', 'reboot', 'finish-turns').length > 0);
 	if (firstGate < 0)
 		return [];
-	const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_5__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
+	const discarded = (0,_stage_js__WEBPACK_IMPORTED_MODULE_4__/* .membersIn */ .Jp)(stages.slice(0, firstGate), 'remove', 'retire', 'join', 'restore-open');
 	return hosts.flatMap(({ member, service: { healthBaselineFile } }) => healthBaselineFile && !discarded.includes(member)
-		? (0,_cluster_member_sentence_js__WEBPACK_IMPORTED_MODULE_1__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
+		? (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)(member, `an earlier run did not confirm that this member is as healthy as before its restart; if it has a new problem, such as a closed client port, no other healthy member is restarted until you fix the problem, or accept it by running on that host as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `rm ${healthBaselineFile}`}`)
 		: []);
 };
 const withMarkerWarnings = (plan, asked, observed) => {
 	if (plan.kind === 'blocked')
 		return plan;
 	const warnings = [
-		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_4__/* .unfinishedTurnWarnings */ .g)(asked, observed),
-		...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .allStages */ .Dk)(plan), observed.hosts),
+		...(0,_unfinished_turns_js__WEBPACK_IMPORTED_MODULE_3__/* .unfinishedTurnWarnings */ .g)(asked, observed),
+		...healthBaselineWarnings((0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .allStages */ .Dk)(plan), observed.hosts),
 	];
 	if (warnings.length === 0)
 		return plan;
 	const warnInFirst = (step, index = 0) => index === 0 ? { ...step, warnings: [...(step.warnings ?? []), ...warnings] } : step;
 	return { ...warnInFirst(plan), ...(plan.steps && { steps: plan.steps.map(warnInFirst) }) };
 };
-const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_3__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
+const withHostNotices = (plan, asked, observed) => withMarkerWarnings((0,_dependents_js__WEBPACK_IMPORTED_MODULE_2__/* .withDependentEffects */ .QI)(plan, observed.hosts), asked, observed);
 
 
 /***/ }),
@@ -699,7 +699,7 @@ const printNextStep = ({ ci }, step) => {
 	const summary = `continuing as planned: ${step.summary}`;
 	for (const line of (0,lines/* planLines */.HN)({ ...step, kind: 'ready', summary }))
 		ci.info(line);
-	for (const warning of (0,report_steps/* mergeSentences */.r2)(step.warnings ?? []))
+	for (const warning of (0,report_steps/* mergeMessages */.jw)(step.warnings ?? []))
 		ci.warning(warning);
 };
 const publishPlan = (run, observed, planned) => {
@@ -728,7 +728,7 @@ const publishPlan = (run, observed, planned) => {
 		print(line);
 	// A deploy gives the warnings of a later step when it gets there.
 	const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
-	for (const warning of (0,report_steps/* mergeSentences */.r2)(steps.flatMap(({ warnings = [] }) => warnings)))
+	for (const warning of (0,report_steps/* mergeMessages */.jw)(steps.flatMap(({ warnings = [] }) => warnings)))
 		ci.warning(warning);
 	for (const line of (0,lines/* planDetailLines */.WV)(plan))
 		print(line);
@@ -917,8 +917,6 @@ const requirePeerLinks = async (run, sites, first) => {
 var raft_members = __webpack_require__(17579);
 // EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
 var read_latency = __webpack_require__(39847);
-// EXTERNAL MODULE: ./src/cluster/member-sentence.ts
-var member_sentence = __webpack_require__(65642);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
 // EXTERNAL MODULE: ./src/cluster/places.ts
@@ -929,6 +927,8 @@ var in_force = __webpack_require__(87357);
 var settings_settings = __webpack_require__(42445);
 // EXTERNAL MODULE: ./src/host/network.ts
 var network = __webpack_require__(26256);
+// EXTERNAL MODULE: ./src/message.ts
+var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
 var weak_settings = __webpack_require__(34451);
 // EXTERNAL MODULE: ./src/report/steps.ts
@@ -973,20 +973,22 @@ const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promi
 	return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
 const requireSettingsInForce = ({ ci, progress }, effects) => {
-	const sentences = (pick) => (0,steps/* mergeSentences */.r2)(effects.flatMap((one) => pick(one).map((text) => (0,member_sentence/* ofMember */.mB)(one.member, text))));
-	const notes = sentences(({ unchecked }) => unchecked.map((what) => `could not check ${what}`));
+	const merged = (pick) => (0,steps/* mergeMessages */.jw)(effects.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
+	const notes = merged(({ unchecked }) => unchecked.map((what) => `could not check ${what}`)).map(message/* renderMessage */.e4);
 	for (const note of notes)
 		ci.info(note);
 	if (progress.verdict && notes.length > 0)
 		progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
-	for (const warning of sentences(({ warnings }) => warnings))
+	for (const warning of merged(({ warnings }) => warnings))
 		ci.warning(warning);
 	const failed = effects.filter(({ faults }) => faults.length > 0);
 	if (failed.length === 0)
 		return;
 	throw new failure/* Failure */.HR({
 		what: 'a setting is not in effect',
-		why: sentences(({ faults }) => faults.map(({ problem }) => problem)).join('; '),
+		why: merged(({ faults }) => faults.map(({ problem }) => problem))
+			.map(message/* renderMessage */.e4)
+			.join('; '),
 		state: 'the changes were made, and every endpoint is healthy',
 		next: 'find what else sets it, in systemctl cat of the service and in the first lines that etcd logs, and remove that',
 		kinds: (0,failure/* kindsOf */.tG)(failed.flatMap(({ faults }) => faults)),
@@ -1232,4 +1234,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

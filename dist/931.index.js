@@ -684,11 +684,14 @@ function getIDToken(aud) {
 
 
 //# sourceMappingURL=core.js.map
+// EXTERNAL MODULE: ./src/message.ts
+var src_message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/ci/log.ts
 var log = __webpack_require__(39098);
 ;// CONCATENATED MODULE: ./src/ci/github.ts
+
 
 
 
@@ -712,7 +715,7 @@ const githubCi = (redact) => {
 				core_debug(sanitize(text));
 		},
 		notice: annotation(notice),
-		warning: annotation(warning),
+		warning: (message) => annotation(warning)((0,src_message/* renderMessage */.e4)(message)),
 		mask: (secret) => core_setSecret(secret),
 		output: (name, value) => setOutput(name, (0,src_text/* visible */.RK)(value)),
 		state: (name, value) => {
@@ -757,4 +760,4 @@ class ProxyAgent {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'facb5f2a64362d75d0795f6f210968b5e783dce98d752583322e18b50564dd42') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2911,6 +2911,17 @@ function getIDToken(aud) {
 
 
 //# sourceMappingURL=core.js.map
+;// CONCATENATED MODULE: ./src/message.ts
+const partsOf = (message) => typeof message === 'string' ? { text: message } : message;
+const ofMember = (member, message) => ({
+	...partsOf(message),
+	subject: member,
+});
+const message_renderMessage = (message) => {
+	const { subject, text } = partsOf(message);
+	return subject === undefined ? text : `${subject}: ${text}`;
+};
+
 ;// CONCATENATED MODULE: ./src/text.ts
 const count = (number, noun, plural = `${noun}s`) => `${number} ${number === 1 ? noun : plural}`;
 const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Cs}]/gu;
@@ -2965,6 +2976,7 @@ const text_shellWord = (word) => /^[\w@%+:,./-][\w@%+=:,./~-]*$/.test(word) ? wo
 
 ;// CONCATENATED MODULE: ./src/ci/log.ts
 
+
 const EVERY_MS = 10_000;
 const throttleLines = (write, now = Date.now) => {
 	let last = -Infinity;
@@ -2996,7 +3008,7 @@ const plainLog = ({ print, printError = print, wrap = unstyled, wrapError = unst
 				info(`debug: ${line}`);
 		},
 		notice: (message) => info(`note: ${message}`),
-		warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${message}`)))),
+		warning: (message) => printError(style.warning(wrapError(sanitize(`Warning: ${renderMessage(message)}`)))),
 		error: (text) => {
 			const [title = '', ...details] = sanitize(`Error: ${text}`).split('\n').map(wrapError);
 			printError([style.error(title), ...details].join('\n'));
@@ -3065,6 +3077,7 @@ const terminalLog = ({ write, width, ...plain }) => {
 
 
 
+
 const ANNOTATION_LIMIT = 3500;
 const githubCi = (redact) => {
 	const sanitize = (text) => text_inert(redact(text));
@@ -3085,7 +3098,7 @@ const githubCi = (redact) => {
 				core_debug(sanitize(text));
 		},
 		notice: annotation(notice),
-		warning: annotation(warning),
+		warning: (message) => annotation(warning)(message_renderMessage(message)),
 		mask: (secret) => core_setSecret(secret),
 		output: (name, value) => setOutput(name, text_visible(value)),
 		state: (name, value) => {
@@ -3203,6 +3216,7 @@ const replaceFacts = (facts, more = {}) => ({
 	...facts,
 	...('next' in more && { nextRun: undefined, fixFirst: undefined }),
 	...('what' in more && { whatInParts: undefined }),
+	...('why' in more && { causes: undefined }),
 	...more,
 });
 class failure_Failure extends Error {

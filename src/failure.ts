@@ -124,6 +124,7 @@ export const replaceFacts = (facts: FailureFacts, more: Partial<FailureFacts> = 
   ...facts,
   ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
   ...('what' in more && { whatInParts: undefined }),
+  ...('why' in more && { causes: undefined }),
   ...more,
 })
 

@@ -112,19 +112,25 @@ describe('a printed error', () => {
     `)
   })
 
-  it('merges identical health problems of members, and keeps a cause that was added later', () => {
+  it('merges identical health problems of members, and keeps the other causes', () => {
     const causes = [
       ...['n1', 'n2'].map((subject) => ({ text: `${subject} is unhealthy: timeout`, subject })),
       { text: 'there is no leader' },
+      { text: 'n1 was stopped' },
     ]
     const hosts = ['n1', 'n2'].map((name) => ({ where: name, name, address: '' }))
-    const why = `${causes.map(({ text }) => text).join('; ')}; n1 was stopped`
+    const why = causes.map(({ text }) => text).join('; ')
     expect(shown(new Failure({ what: 'not healthy', causes, why, hosts }))).toMatchInlineSnapshot(`
       "Error: not healthy.
         Cause: n1, n2: each is unhealthy: timeout.
                there is no leader.
                n1 was stopped."
     `)
+  })
+
+  it('shows a reason that has replaced the causes', () => {
+    const failure = new Failure({ what: 'not healthy', why: 'a; b', causes: [{ text: 'a' }, { text: 'b' }] })
+    expect(shown(failure.withFacts({ why: 'c' }))).toBe('Error: not healthy.\n  Cause: c.')
   })
 
   it('does not take the first word of a line for a host', () => {

@@ -6,7 +6,7 @@ import type { HealthFinding as ReportedFinding } from './reported-finding.js'
 export type { ReportedFinding }
 
 /** How a member fails, if that changes the advice. */
-export type Symptom = 'slow-login' | 'no-leader' | 'host-unreachable'
+export type Symptom = 'slow-login' | 'no-leader' | 'host-unreachable' | 'no-forwarding'
 
 export interface HealthStep extends NextStep {
   /** Replaces `next` in a diagnosis, which must not advise running `diagnose`. */

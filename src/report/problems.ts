@@ -25,14 +25,17 @@ export const errorParts = (error: unknown, redact: (text: string) => string): Er
   const parts = error instanceof Failure ? masked(error.facts.whatInParts) : undefined
   const known = new Map(masked(problemsByText(error)))
   const hosts = masked(errorChain(error).flatMap((one) => (one instanceof Failure && one.facts.hosts) || []))
-  const causes = splitCauses(why, error instanceof Failure ? masked(error.facts.causes) : undefined)
+  const causes = (error instanceof Failure && masked(error.facts.causes)) || [{ text: why }]
   const items = [...(parts?.items ?? []), ...each].map(
     (text) => known.get(text) ?? { what: withoutStop(text) },
   )
   return {
     what: parts?.what ?? what,
     where,
-    causes: mergeCauses(causes, hosts),
+    causes: mergeCauses(
+      causes.filter(({ text }) => text !== ''),
+      hosts,
+    ),
     state: state ?? parts?.state,
     next,
     nextRun,
@@ -45,13 +48,6 @@ const shownFacts = (error: unknown) => ({
   ...failureFacts(error),
   nextRun: error instanceof Failure ? error.facts.nextRun : undefined,
 })
-
-/** Callers may have extended or replaced `why` since `causes` was set. */
-const splitCauses = (why: string, causes: readonly Cause[] = []): readonly Cause[] => {
-  const known = `${causes.map(({ text }) => text).join('; ')}; `
-  const all = `${why}; `.startsWith(known) ? [...causes, { text: why.slice(known.length) }] : [{ text: why }]
-  return all.filter(({ text }) => text !== '')
-}
 
 /** Finds the facts behind the texts in `each`, which are findings or the messages of other failures. */
 const problemsByText = (error: unknown): readonly (readonly [string, Problem])[] => {

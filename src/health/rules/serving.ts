@@ -82,7 +82,7 @@ const adviceOnFailedQuery = (problem: HealthProblem, { from, state }: RuleInput)
   if (problem.symptom === 'slow-login') return SLOW_LOGIN_STEP
   if (problem.kind === 'latency')
     return diagnoseSlowness((clause) => `check the load on the hosts, and the MTU between them; ${clause}`)
-  if (problem.text.endsWith(NO_FORWARDING)) return { next: 'let the login forward to the metrics port' }
+  if (problem.symptom === 'no-forwarding') return { next: 'let the login forward to the metrics port' }
   return problem.kind === 'down' || problem.symptom === 'host-unreachable'
     ? adviceOnDownMembers([{ ...problem, kind: 'down' }], surroundings)
     : diagnoseSlowness((clause) => `check the load on the hosts, and run again; ${clause}`)
@@ -106,6 +106,7 @@ const selfCheckProblems = (
       kind: mayBeUp ? 'status' : 'down',
       ...textAbout(health, `${state}: ${health.error}`),
       ...(health.error === NO_SESSION && { symptom: 'host-unreachable' }),
+      ...(health.error === NO_FORWARDING && { symptom: 'no-forwarding' }),
       ...(report.ok && !report.value.hasLeader && { symptom: 'no-leader' }),
     },
   ]

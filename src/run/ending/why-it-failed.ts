@@ -155,16 +155,21 @@ const memberToShow = (run: Run, member: string, down: readonly DownMember[]): st
 }
 
 /** Adds to a failure's reason why members are down. Advice for those members, if any, replaces its own. */
-const withCauses = (run: Run, { why }: FailureFacts, down: readonly DownMember[]): Partial<FailureFacts> => {
+const withCauses = (
+  run: Run,
+  { why, causes }: FailureFacts,
+  down: readonly DownMember[],
+): Partial<FailureFacts> => {
   const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site)
   const lost = groupBy(refused, ({ layout }) => `${layout.serviceName} ${logDirectory(layout)}`).map(
     describeRefusedStart,
   )
-  const causes = [...down.map((one) => one.why), ...lost].filter(
+  const added = [...down.map((one) => one.why), ...lost].filter(
     (cause) => cause !== '' && why?.includes(cause) !== true,
   )
   return {
-    why: [why, ...causes].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
+    why: [why, ...added].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
+    causes: causes && [...causes, { text: added.join('; ') }],
     ...adviceForDown(run, down),
   }
 }
