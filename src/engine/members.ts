@@ -15,7 +15,7 @@ import { cancelledBefore, rollFailure, causeFacts, waitLonger } from './stop.js'
 import { soakMember } from './turn-marker.js'
 import { oneByOne, changeMemberWithChecks, refuseDowntime, type Act } from './turns.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
-import { type WaitResult, waitFor, whyUnhealthy } from './wait.js'
+import { retry, type WaitResult, waitFor, whyUnhealthy } from './wait.js'
 import {
   enterPhase,
   servingVoters,
@@ -56,16 +56,11 @@ export const retryRequest = async <T>(
   const { driver, policy, signal } = work
   enterPhase(work, member, phase)
   const until = driver.now() + policy.timeoutMs
-  for (;;) {
-    try {
-      return await ask()
-    } catch (cause) {
-      if (signal.aborted) throw cancelledBefore(work, `the change of ${member} was complete; ${state}`)
-      if (driver.now() + RETRY_MS > until)
-        throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause })
-      await driver.sleep(RETRY_MS, signal)
-    }
-  }
+  const shouldStop = () => signal.aborted || driver.now() + RETRY_MS > until
+  return retry(work, ask, { shouldStop, everyMs: RETRY_MS, wake: signal }).catch((cause: unknown) => {
+    if (signal.aborted) throw cancelledBefore(work, `the change of ${member} was complete; ${state}`)
+    throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause })
+  })
 }
 
 /**

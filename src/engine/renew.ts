@@ -16,7 +16,7 @@ import { cancelledBefore, rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, oneByOne } from './turns.js'
 import { findLeader, findMember, isHostUnreachable } from './view.js'
-import { waitFor } from './wait.js'
+import { retry, waitFor } from './wait.js'
 import {
   type Next,
   type Unhealthy,
@@ -157,15 +157,13 @@ const verifyWithRetries = async (
   const beside = task.members
     .map(({ name }) => name)
     .filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)))
-  for (;;) {
-    try {
-      await prove(member, { beside, serves: task.clusterId !== '' })
-      return undefined
-    } catch (error) {
-      if (work.cancelledAt !== undefined || driver.now() + policy.pollMs > until) return { error }
-    }
-    await driver.sleep(policy.pollMs, work.signal)
-  }
+  return retry(work, () => prove(member, { beside, serves: task.clusterId !== '' }), {
+    shouldStop: () => work.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
+    wake: work.signal,
+  }).then(
+    () => undefined,
+    (error: unknown) => ({ error }),
+  )
 }
 
 /**

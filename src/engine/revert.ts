@@ -18,7 +18,7 @@ import {
 import { rollFailure, type RollFailure, cancelledBefore } from './stop.js'
 import { pendingSoak, recordSoakPassed } from './turn-marker.js'
 import { isHostUnreachable, findMember } from './view.js'
-import { cancelDeadline, waitFor, whyUnhealthy } from './wait.js'
+import { cancelDeadline, retry, waitFor, whyUnhealthy } from './wait.js'
 import {
   type EngineState,
   steadyMemberCheck,
@@ -47,22 +47,18 @@ export const sendConfirmation = async (
   { member, armedUntil }: { readonly member: string; readonly armedUntil: number },
   { done, isSoaked = false }: Confirmation = {},
 ): Promise<'confirmed' | 'reverted' | 'unknown'> => {
-  const { driver, policy } = work
+  const { driver } = work
   const turn = isSoaked ? undefined : pendingSoak(work, member)
   const began = driver.now()
-  for (;;) {
-    try {
-      const outcome = await driver.disarm(member, done, turn)
-      if (turn && outcome === 'confirmed') driver.turns.noteSaved(turn)
-      return outcome
-    } catch (error) {
-      if (driver.now() > Math.min(armedUntil, cancelDeadline(work, began))) return 'unknown'
+  const outcome = await retry(work, () => driver.disarm(member, done, turn), {
+    shouldStop: () => driver.now() > Math.min(armedUntil, cancelDeadline(work, began)),
+    onRetry: (error) =>
       driver.say(
         `${member}: the confirmation may not have arrived, sending it again: ${errorSentence(error)}`,
-      )
-      await driver.sleep(policy.pollMs)
-    }
-  }
+      ),
+  }).catch(() => 'unknown' as const)
+  if (turn && outcome === 'confirmed') driver.turns.noteSaved(turn)
+  return outcome
 }
 
 /** The change of a member whose revert timer is running. */
@@ -215,16 +211,8 @@ export const awaitAndDescribeRevert = async (
   return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`
 }
 
-const callWithRetries = async <T>({ driver, policy }: EngineState, call: () => Promise<T>): Promise<T> => {
-  for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
-    try {
-      return await call()
-    } catch {
-      await driver.sleep(policy.pollMs)
-    }
-  }
-  return call()
-}
+const callWithRetries = <T>(work: EngineState, call: () => Promise<T>): Promise<T> =>
+  retry(work, call, { shouldStop: (attempt) => attempt === ATTEMPTS })
 
 /** Reverts a member, with retries. Returns the error of the last attempt, or undefined on success. */
 const tryRevert = (work: EngineState, member: string): Promise<string | undefined> =>

@@ -15,7 +15,7 @@ import { cancelledBefore, rollFailure } from './stop.js'
 import { armAndSwap, confirmSwap, stepOrRevert } from './swap.js'
 import { type Turn, type Act, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
-import { cancelDeadline, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
+import { cancelDeadline, retry, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
 import {
   judgeAllExcept,
   steadyMemberCheck,
@@ -114,18 +114,14 @@ const restoreOldAddress = async (
 ): Promise<void> => {
   const { driver, policy } = work
   const began = driver.now()
-  for (;;) {
-    try {
-      return await driver.readdress(id, from, await chooseCoordinator(work, member))
-    } catch (error) {
-      if (driver.now() + policy.pollMs > Math.min(began + policy.timeoutMs, cancelDeadline(work, began))) {
-        return driver.say(
-          `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${errorClause(error)}`,
-        )
-      }
-      await driver.sleep(policy.pollMs)
-    }
-  }
+  const deadline = () => Math.min(began + policy.timeoutMs, cancelDeadline(work, began))
+  await retry(work, async () => driver.readdress(id, from, await chooseCoordinator(work, member)), {
+    shouldStop: () => driver.now() + policy.pollMs > deadline(),
+  }).catch((error: unknown) =>
+    driver.say(
+      `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${errorClause(error)}`,
+    ),
+  )
 }
 
 /**

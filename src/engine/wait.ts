@@ -145,6 +145,33 @@ export const waitFor = async (
   }
 }
 
+interface RetryOptions {
+  /** Called after each failed attempt. The first attempt has the number 1. */
+  readonly shouldStop: (attempt: number) => boolean
+  /** The pause between attempts; by default the poll interval. */
+  readonly everyMs?: number
+  /** Ends a pause early. */
+  readonly wake?: AbortSignal
+  readonly onRetry?: (error: unknown) => void
+}
+
+/** Repeats `call` until it succeeds or `shouldStop` is true. Then rejects with the last error. */
+export const retry = async <T>(
+  { driver, policy }: EngineState,
+  call: () => Promise<T>,
+  { shouldStop, everyMs = policy.pollMs, wake, onRetry }: RetryOptions,
+): Promise<T> => {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await call()
+    } catch (error) {
+      if (shouldStop(attempt)) throw error
+      onRetry?.(error)
+    }
+    await driver.sleep(everyMs, wake)
+  }
+}
+
 /**
  * Logs the journal of a restarted member, and returns why the member is unhealthy. That is `reason`, unless
  * its service is not active and the journal says more. Never throws.
