@@ -7,18 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type Member, portOf } from '../cluster/member.js'
 import type { Answer, HealthEntry, MemberListReply, StatusEntry } from '../cluster/status/answers.js'
 import { mostCompleteList } from '../cluster/status/raft-members.js'
-import {
-  endpointHealth,
-  endpointStatus,
-  memberList,
-  type EtcdctlCommand,
-  type EtcdctlAccess,
-} from '../etcd/api/etcdctl.js'
-import { toAnswer, healthAnswer, statusAnswer, parseMemberList } from '../etcd/api/replies.js'
 import { errorClause } from '../failure.js'
 import { etcdctlOn } from '../host/etcdctl.js'
 import { memberState, type MemberState } from '../host/roll.js'
 import type { Site } from '../host/site.js'
+import { HEALTH, MEMBERS, type Question, STATUS } from '../observe/ask.js'
 import type { GatewayReader } from '../observe/gateway.js'
 import {
   type AskLoopback,
@@ -113,18 +106,14 @@ const servesReads = async (
   const site = hosts.siteOf(member.name)
   const ask = metricsClientFor(hosts, member)
   if (!site || !ask) {
-    const health = await askFromOtherHosts(hosts, member, endpointHealth, (result) =>
-      healthAnswer(result, member.clientUrl),
-    )
+    const health = await askFromOtherHosts(hosts, member, HEALTH)
     return health.ok && readSucceeded(health.value)
   }
   const ready = await isReady(ask, COMMAND_MS)
   if (ready !== undefined) return ready
   if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
   if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
-  const health = await answerInTime(
-    runEtcdctlFrom(hosts, member, member, endpointHealth, (result) => healthAnswer(result, member.clientUrl)),
-  )
+  const health = await runEtcdctlFrom(hosts, member, member, HEALTH)
   return health.ok && readSucceeded(health.value)
 }
 
@@ -140,13 +129,12 @@ export const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
 const askFromOtherHosts = async <T>(
   hosts: ObservationTargets,
   member: Member,
-  command: (access: EtcdctlAccess) => EtcdctlCommand,
-  read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
+  question: Question<T>,
 ): Promise<Answer<T>> => {
   const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name))
   let answer: Answer<T> = { ok: false, reason: NO_SESSION }
   for (const other of others) {
-    answer = await answerInTime(runEtcdctlFrom(hosts, other, member, command, read))
+    answer = await runEtcdctlFrom(hosts, other, member, question)
     if (answer.ok) return answer
   }
   return answer
@@ -170,17 +158,10 @@ const gatewayOrEtcdctl = async <T>(
  */
 const statusByEtcdctl = async (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> => {
   const site = hosts.siteOf(member.name)
-  if (!site) {
-    return askFromOtherHosts(hosts, member, endpointStatus, (result) =>
-      statusAnswer(result, member.clientUrl),
-    )
-  }
+  if (!site) return askFromOtherHosts(hosts, member, STATUS)
   const isClosed = await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, undefined, UNREF)])
   if (isClosed) return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
-  const ask = (from: Member): Promise<Answer<StatusEntry>> =>
-    answerInTime(
-      runEtcdctlFrom(hosts, from, member, endpointStatus, (result) => statusAnswer(result, member.clientUrl)),
-    )
+  const ask = (from: Member): Promise<Answer<StatusEntry>> => runEtcdctlFrom(hosts, from, member, STATUS)
   const { members } = hosts
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
@@ -229,9 +210,7 @@ export const readMemberList = async (
     if (!found) return mostCompleteList(lists)
     asked.add(found)
     const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
-      answerInTime(
-        runEtcdctlFrom(hosts, found, found, memberList, (result) => toAnswer(result, parseMemberList)),
-      ),
+      runEtcdctlFrom(hosts, found, found, MEMBERS),
     )
     // If a member seems never to have started, another member's list may be more complete.
     if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
@@ -240,17 +219,15 @@ export const readMemberList = async (
   }
 }
 
-/** Returns undefined if there is no session to the host of `from`. */
 const runEtcdctlFrom = <T>(
   { siteOf }: ObservationTargets,
   from: Member,
   to: Member,
-  command: (access: EtcdctlAccess) => EtcdctlCommand,
-  read: (result: { code: number; stdout: string; stderr: string }) => Answer<T>,
-): Promise<Answer<T>> | undefined => {
+  { command, read }: Question<T>,
+): Promise<Answer<T>> => {
   const site = siteOf(from.name)
   const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS })
-  return site && etcdctlOn(site)(argv, PROCESS_MS).then(read)
+  return answerInTime(site && etcdctlOn(site)(argv, PROCESS_MS).then((result) => read(result, to.clientUrl)))
 }
 
 /** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */

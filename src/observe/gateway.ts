@@ -1,4 +1,4 @@
-import { request, type Agent } from 'node:http'
+import { type Agent, type ClientRequest, request } from 'node:http'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, portOf } from '../cluster/member.js'
@@ -15,12 +15,10 @@ import type { Site } from '../host/site.js'
 import { forwardedAgent, type ForwardedTls } from '../ssh/forward.js'
 import { jsonFields } from '../text.js'
 import type { PipelinedRequest } from './health/pipeline.js'
+import { readResponse } from './http-response.js'
 
 /** Time on top of etcd's own request timeout, so that etcd's error arrives before ours. */
 const SLACK_MS = 3000
-
-/** Size limit of an answer. etcd's answers to these requests are far smaller. */
-const MAX_CHARACTERS = 4 * 1024 * 1024
 
 /** Posts `body` to a path and returns the answer's text. Rejects with an Error of one sentence. */
 export type GatewayPost = (path: string, body: object, timeoutMs?: number) => Promise<string>
@@ -38,8 +36,10 @@ export const gatewayPost = (
   session = { token: '' },
 ): GatewayPost => {
   return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
-    const post = (to: string, what: object) =>
-      postJson(agent, new URL(to, endpoint), what, { ...session, timeoutMs, hasLogin: login !== undefined })
+    const post = (to: string, what: object) => {
+      const headers = gatewayHeaders(session.token, login !== undefined)
+      return postJson(request(new URL(to, endpoint), { agent, method: 'POST', headers }), what, timeoutMs)
+    }
     try {
       return await post(path, body)
     } catch (error) {
@@ -60,48 +60,15 @@ const gatewayHeaders = (token: string, hasLogin: boolean): Readonly<Record<strin
   ...(token !== '' && { Authorization: token }),
 })
 
-const postJson = (
-  agent: Agent,
-  url: URL,
-  body: object,
-  {
-    token,
-    timeoutMs,
-    hasLogin,
-  }: { readonly token: string; readonly timeoutMs: number; readonly hasLogin: boolean },
-): Promise<string> =>
-  new Promise((resolve, reject) => {
-    const text = JSON.stringify(body)
-    const call = request(url, {
-      agent,
-      method: 'POST',
-      headers: { ...gatewayHeaders(token, hasLogin), 'Content-Length': Buffer.byteLength(text) },
-    })
-    const timer = setTimeout(
-      () => call.destroy(new Error(`no answer within ${timeoutMs / 1000} s`)),
-      timeoutMs,
-    )
-    call.once('close', () => clearTimeout(timer))
-    call.once('error', reject)
-    call.once('response', (response) => {
-      let answer = ''
-      response.setEncoding('utf8').on('data', (piece: string) => {
-        answer += piece
-        if (answer.length <= MAX_CHARACTERS) return
-        reject(new Error(`it answers with more than ${MAX_CHARACTERS} characters`))
-        call.destroy()
-      })
-      response.once('error', reject)
-      response.once('end', () => {
-        const { statusCode = 0 } = response
-        if (statusCode === 404) reject(new Error('its JSON gateway is disabled'))
-        else if (statusCode !== 200)
-          reject(new Error(gatewayErrorMessage(answer) || `HTTP status ${statusCode}`))
-        else resolve(answer)
-      })
-    })
-    call.end(text)
-  })
+const postJson = async (call: ClientRequest, json: object, timeoutMs: number): Promise<string> => {
+  const text = JSON.stringify(json)
+  call.setHeader('Content-Length', Buffer.byteLength(text)).end(text)
+  const timeoutMessage = `no answer within ${timeoutMs / 1000} s`
+  const { status, body } = await readResponse(call, { timeoutMs, timeoutMessage })
+  if (status === 404) throw new Error('its JSON gateway is disabled')
+  if (status !== 200) throw new Error(gatewayErrorMessage(body) || `HTTP status ${status}`)
+  return body
+}
 
 /**
  * Extracts the message from an error answer of etcd's JSON gateway: `error` in 3.4 and 3.5, only `message`

@@ -1,6 +1,4 @@
 import { type Agent, request } from 'node:http'
-import type { Readable } from 'node:stream'
-import { createGunzip } from 'node:zlib'
 import { bareHost, portOf } from '../cluster/member.js'
 import { activeLabel, completeLineOf, metricValue, samplesOf } from '../etcd/api/metrics.js'
 import { METRICS_URL } from '../etcd/flags/flags.js'
@@ -8,6 +6,7 @@ import type { Site } from '../host/site.js'
 import { forwardedAgent } from '../ssh/forward.js'
 import { OpenFailure } from '../ssh/port.js'
 import { undefinedIfLate } from '../time/abort.js'
+import { readResponse } from './http-response.js'
 
 /**
  * The answer of a member's metrics port. `nobody`: nothing listens. `no-forwarding`: the SSH server forbids
@@ -40,11 +39,6 @@ export interface LoopbackRequest {
   /** The part of `timeoutMs` that an earlier attempt has used. */
   readonly spentMs?: number
 }
-
-/** Metrics of a large cluster have a few hundred kilobytes. */
-const MAX_CHARACTERS = 4 * 1024 * 1024
-/** The longest line that `enough` needs to match, in characters. */
-const MAX_LINE_LENGTH = 1000
 
 type MetricsRoute = Pick<Site, 'openTcp' | 'metricsUrl'>
 
@@ -129,55 +123,20 @@ export const startMetricsRequest = (
     agent,
     headers: { Connection: keep ? 'keep-alive' : 'close', ...(compressed && { 'Accept-Encoding': 'gzip' }) },
   })
-  const reply = new Promise<LoopbackReply>((resolve, reject) => {
-    const timer = setTimeout(
-      () => {
-        reject(new Error(`no answer within ${Math.round(timeoutMs)} ms`))
-        call.destroy()
-      },
-      Math.max(1, timeoutMs - spentMs),
-    )
-    call.once('close', () => clearTimeout(timer))
-    call.on('error', reject)
-    call.once('response', (response) => {
-      const body: Readable =
-        response.headers['content-encoding'] === 'gzip'
-          ? response.pipe(createGunzip()).on('error', reject)
-          : response
-      const pieces: string[] = []
-      let characters = 0
-      let line = ''
-      const done = (): void =>
-        resolve({
-          kind: 'answered',
-          status: response.statusCode ?? 0,
-          body: pieces.join(''),
-          ...(compressed && { date: response.headers.date }),
-        })
-      const read = (piece: string): void => {
-        pieces.push(piece)
-        // Only the new piece is searched, together with the unfinished line before it.
-        const fresh = line + piece
-        line = fresh.slice(Math.max(fresh.lastIndexOf('\n'), 0)).slice(-MAX_LINE_LENGTH)
-        if (!enough?.test(fresh)) return
-        done()
-        body.off('data', read)
-        if (keep) body.resume()
-        else call.destroy()
-      }
-      body.setEncoding('utf8').on('data', (piece: string) => {
-        characters += piece.length
-        if (characters <= MAX_CHARACTERS) return
-        reject(new Error(`it answers with more than ${MAX_CHARACTERS} characters`))
-        body.destroy()
-        call.destroy()
-      })
-      body.on('data', read)
-      body.once('end', done)
-      response.on('error', reject)
-    })
-    call.end()
-  }).catch(errorReply)
+  const reply = readResponse(call.end(), {
+    timeoutMs: Math.max(1, timeoutMs - spentMs),
+    timeoutMessage: `no answer within ${Math.round(timeoutMs)} ms`,
+    enough,
+    keepAlive: keep,
+  }).then(
+    ({ status, headers, body }): LoopbackReply => ({
+      kind: 'answered',
+      status,
+      body,
+      ...(compressed && { date: headers.date }),
+    }),
+    errorReply,
+  )
   return { reply, reused: () => call.reusedSocket }
 }
 
