@@ -8,7 +8,6 @@ import {
   dataQueries,
   type HealthProbe,
   probeHealth,
-  withReadsAhead,
 } from '../../src/observe/health/probe.js'
 
 interface Server {
@@ -116,12 +115,6 @@ describe('the separate write test', () => {
 
   it('is left out if etcdctl is known to make it', async () => {
     expect((await check([{}, { id: 2 }])).calls).not.toContain('etcdctl alarm list')
-  })
-
-  it('is not sent ahead of a check that may never run', () => {
-    const { probe, calls } = probeOf([{}], true)
-    withReadsAhead(probe)
-    expect(calls).toEqual(['etcdctl endpoint status', 'etcdctl member list'])
   })
 })
 

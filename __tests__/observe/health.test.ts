@@ -1,17 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
-import type { Member } from '../../src/cluster/member.js'
 import type { EtcdctlResult, RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
 import { judgeClusterHealth } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
-import { keepRecentReads } from '../../src/observe/cluster.js'
-import {
-  comparableMembers,
-  dataQueries,
-  probeHealth,
-  waitHealthy,
-  withReadsAhead,
-} from '../../src/observe/health/probe.js'
+import { comparableMembers, dataQueries, probeHealth, waitHealthy } from '../../src/observe/health/probe.js'
 import { unhealthy, withEndpoint, withStatus } from '../cluster/answers.fixture.js'
 import { verdictOn } from '../health/signals.fixture.js'
 
@@ -255,46 +247,5 @@ describe('waiting for a healthy cluster', () => {
     await expect(wait([verdict('no')], 60_000, AbortSignal.abort(new Error('cancelled')))).rejects.toThrow(
       'cancelled',
     )
-  })
-})
-
-describe("prefetching the health probe's queries", () => {
-  it('sends only read-only queries in advance, and does not repeat them', async () => {
-    const { run, asked } = place('healthy', 'healthy', 'healthy')
-    const plain = { endpoints: atHome.slice(0, 1), from: [run] }
-    const probe = withReadsAhead(plain)
-    expect(asked).toEqual(['endpoint status 1', 'member list 1'])
-    const answers = await probeHealth(probe)
-    expect(asked.slice(2)).toEqual(['endpoint health 1'])
-    expect(answers).toEqual(await probeHealth(plain))
-  })
-
-  it.each([
-    ['a recent observation', 100, ['endpoint status 3']],
-    [
-      'an old observation',
-      5000,
-      ['endpoint status 1', 'member list 1', 'endpoint status 2', 'endpoint status 3'],
-    ],
-  ])('reuses successful results only if they are recent: %s', async (_, ageMs, expected) => {
-    const looked = URLS.map((clientUrl, index) => ({
-      member: { clientUrl } as Member,
-      results: ['member list', 'endpoint status'].map((call) => reply(call, clientUrl, index < 2)),
-    }))
-    let now = 0
-    const recent = keepRecentReads(looked, () => now)
-    now += ageMs
-    const hosts = behindFirewalls()
-    const probe = withReadsAhead({ endpoints: atHome, from: hosts.map(({ run }) => run) }, recent)
-    expect(hosts.flatMap(({ asked }) => asked)).toEqual(expected)
-    expect((await probeHealth(probe)).endpoints.map(({ status }) => status.ok)).toEqual([true, true, true])
-  })
-
-  it('repeats queries that were lost with the connection', async () => {
-    const { run } = place('healthy', 'healthy', 'healthy')
-    let calls = 0
-    const shaky: RunEtcdctl = (argv, timeoutMs) => (calls++ < 2 ? lost : run)(argv, timeoutMs)
-    const answers = await probeHealth(withReadsAhead({ endpoints: atHome.slice(0, 1), from: [shaky] }))
-    expect(answers).toEqual(await probeHealth({ endpoints: atHome.slice(0, 1), from: [run] }))
   })
 })

@@ -6,12 +6,12 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { Site } from '../../src/host/site.js'
 import {
   askLoopback,
-  connectedAhead,
   isReady,
   type KeptLoopback,
   keptLoopback,
   parseActivePeers,
   parseClusterVersion,
+  preconnect,
   readMetricsPort,
   revisionFromMetrics,
 } from '../../src/observe/loopback.js'
@@ -300,36 +300,37 @@ describe("reading a member's metrics", () => {
   })
 })
 
-describe('metrics connections that are opened in advance', () => {
+describe('a metrics connection that is opened in advance', () => {
+  const askPreconnected = (site: Site) => askLoopback({ ...site, openTcp: preconnect(site, 20_000) })
   const member = async () => {
     const sockets: Socket[] = []
     const server = createServer(paths({ '/readyz': 200 })).on('connection', (socket) => sockets.push(socket))
     return { sockets, site: await hostWith(server) }
   }
 
-  it('serve the first requests, and later requests open new connections', async () => {
+  it('serves the first request, and later requests open new connections', async () => {
     const { sockets, site } = await member()
-    const ask = askLoopback(connectedAhead(site, 2))
-    await expect.poll(() => sockets.length).toBe(2)
-    expect(await Promise.all([isReady(ask, 20_000), isReady(ask, 20_000)])).toEqual([true, true])
-    expect(sockets).toHaveLength(2)
+    const ask = askPreconnected(site)
+    await expect.poll(() => sockets.length).toBe(1)
     expect(await isReady(ask, 20_000)).toBe(true)
-    expect(sockets).toHaveLength(3)
+    expect(sockets).toHaveLength(1)
+    expect(await isReady(ask, 20_000)).toBe(true)
+    expect(sockets).toHaveLength(2)
   })
 
-  it('are replaced if the member has closed them', async () => {
+  it('is replaced if the member has closed them', async () => {
     const { sockets, site } = await member()
-    const ask = askLoopback(connectedAhead(site, 1))
+    const ask = askPreconnected(site)
     await expect.poll(() => sockets.length).toBe(1)
     await once(sockets[0]!.end(), 'close')
     expect(await isReady(ask, 20_000)).toBe(true)
   })
 
-  it('are replaced if the member was not listening yet', async () => {
+  it('is replaced if the member was not listening yet', async () => {
     const { site } = await member()
     const tries = [site, without('refused')]
     const late = siteOf({ openTcp: (...to) => tries.pop()!.openTcp(...to) })
-    expect(await isReady(askLoopback(connectedAhead(late, 1)), 20_000)).toBe(true)
+    expect(await isReady(askPreconnected(late), 20_000)).toBe(true)
   })
 })
 

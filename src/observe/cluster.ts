@@ -34,33 +34,6 @@ export const memberCommands = ({ clientUrl }: Pick<Member, 'clientUrl'>): readon
   return [memberList(access), STATUS.command(access)]
 }
 
-/** Returns the result that an observation has just received for an etcdctl command, if any. */
-export type RecentReads = (argv: readonly string[]) => CommandResult | undefined
-
-/**
- * An observation that has taken longer has waited for something, so the cluster may have changed in the
- * meantime.
- */
-const RECENT_MS = 2000
-
-/** Keeps the good results of `memberCommands` for a moment, so that a health check need not ask again. */
-export const keepRecentReads = (
-  hosts: readonly Pick<HostWithResults, 'member' | 'results'>[],
-  now = () => performance.now(),
-): RecentReads => {
-  const keyOf = (argv: readonly string[]) => argv.filter((word) => !word.includes('-timeout=')).join(' ')
-  const kept = new Map(
-    hosts.flatMap(({ member, results }) =>
-      memberCommands(member).map(({ argv }, index) => [keyOf(argv), results[index]] as const),
-    ),
-  )
-  const until = now() + RECENT_MS
-  return (argv) => {
-    const result = kept.get(keyOf(argv))
-    return result?.code === 0 && now() < until ? result : undefined
-  }
-}
-
 /**
  * Returns the results of `memberCommands`, asked again while the member has no leader and an election may
  * still bring one. The first try has outlasted an election already, unless its timeout is a long one.

@@ -1,4 +1,5 @@
 import { type Agent, request } from 'node:http'
+import type { Duplex } from 'node:stream'
 import { bareHost, portOf } from '../cluster/member.js'
 import { activeLabel, completeLineOf, metricValue, samplesOf } from '../etcd/api/metrics.js'
 import { METRICS_URL } from '../etcd/flags/flags.js'
@@ -78,30 +79,26 @@ export const askLoopback =
   }
 
 /** How long a connection that was opened in advance waits for its request. */
-const AHEAD_MS = 5000
+const MAX_IDLE_MS = 5000
 
 /**
- * Opens `count` connections to a member's metrics port now, and returns a route that uses those first. That
- * saves requests which follow within seconds a round trip. One that has failed or ended is replaced.
+ * Returns a function that connects to a member's metrics port. Its first connection is opened now, which
+ * saves a round trip if it is needed within seconds. It is replaced if it has failed or ended by then.
  */
-export const connectedAhead = <Route extends MetricsRoute>(site: Route, count: number): Route => {
-  if (!site.metricsUrl) return site
-  const [address, port] = metricsSocket(site)
+export const preconnect = (site: MetricsRoute, timeoutMs: number): (() => Promise<Duplex>) => {
+  const connect = (limitMs: number) => site.openTcp(...metricsSocket(site), limitMs)
   // Nothing arrives before a request, but only a stream that is read notices its end.
-  const spares = Array.from({ length: count }, () =>
-    site.openTcp(address, port, AHEAD_MS).then(
+  const unused = [
+    connect(MAX_IDLE_MS).then(
       (stream) => stream.resume(),
       () => undefined,
     ),
-  )
-  const closeUnused = (): void =>
-    spares.splice(0).forEach((spare) => void spare.then((one) => one?.destroy()))
-  setTimeout(closeUnused, AHEAD_MS).unref()
-  const openTcp: MetricsRoute['openTcp'] = async (to, toPort, timeoutMs) => {
-    const spare = to === address && toPort === port ? await spares.pop() : undefined
-    return spare?.destroyed === false ? spare : site.openTcp(to, toPort, timeoutMs)
+  ]
+  setTimeout(() => void unused.pop()?.then((stream) => stream?.destroy()), MAX_IDLE_MS).unref()
+  return async () => {
+    const stream = await unused.pop()
+    return stream?.destroyed === false ? stream : connect(timeoutMs)
   }
-  return { ...site, openTcp }
 }
 
 /** A request in progress. `reused` is true if it uses a connection that an earlier request left open. */

@@ -21,7 +21,6 @@ import { lastStartJournal } from '../host/service.js'
 import type { Site } from '../host/site.js'
 import { isInternalErrorAlert, servedSerial } from '../ssh/tls.js'
 import {
-  keepRecentReads,
   memberCommands,
   type HostWithResults,
   observeAccess,
@@ -29,7 +28,6 @@ import {
   observeData,
   observeMembersOutsideHosts,
   type ClusterSeen,
-  type RecentReads,
   resultsAfterElection,
 } from './cluster.js'
 import { observeClusterVersion } from './cluster-version.js'
@@ -204,7 +202,6 @@ export const observeServedCertificate = async (
 export interface FirstPass {
   /** It has only the facts of the hosts, and the cluster as its members report it. */
   readonly observed: Observed
-  readonly recentReads: RecentReads
   /** Finds out the rest, which takes more round trips and may read the members' data. Throws Failure. */
   complete(): Promise<Observed>
 }
@@ -227,7 +224,6 @@ export const observeFirstPass = async (
   const seen = observeCluster(hosts)
   return {
     observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
-    recentReads: keepRecentReads(hosts),
     complete: () => completeObservation(desired, hosts, seen),
   }
 }

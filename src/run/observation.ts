@@ -12,7 +12,6 @@ import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
-import type { ReadAhead } from './read-ahead.js'
 import { type Run, runFor } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
 
@@ -23,7 +22,6 @@ export interface Observation {
   /** The same sites, with sessions that survive a cancel. */
   readonly cleanupSites: readonly Site[]
   readonly observed: Observed
-  readonly readAhead?: ReadAhead | undefined
 }
 
 /** Work on a cluster. Each call of `observeCluster` finds its members again. */
@@ -46,7 +44,7 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
     const observeCluster = (): Promise<Observation> =>
       asked.part(TITLE, async () => {
         const { desired, ...found } = await find()
-        const { sites, readAhead } = found
+        const { sites } = found
         const observed = await withUsersSeen(desired, found, asked.inputs.secrets.userPasswords)
         logHosts(asked, observed)
         logCluster(asked, observed)
@@ -55,7 +53,6 @@ export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
           sites,
           cleanupSites: overSessions(sites, cleanupSessions),
           observed,
-          readAhead,
         }
       })
     const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }

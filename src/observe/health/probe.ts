@@ -22,7 +22,6 @@ import {
   type Question,
   STATUS,
 } from '../ask.js'
-import type { RecentReads } from '../cluster.js'
 import type { DataQueries, DataMember } from '../data.js'
 import { connectionError, type TokenClient } from '../token-client.js'
 
@@ -214,25 +213,6 @@ const withFirewallNamed = (entry: HealthEntry, ownReason: string | undefined): A
     value: { ...entry, isHostUnreachable: true, cause: causes.filter((cause) => cause !== '').join('; ') },
   }
 }
-
-/**
- * Starts the queries for status and member list now, and returns a copy of `probe` that uses their answers,
- * for one health check. `endpoint health` and the write test are not started early, because each adds an
- * entry to the raft log. What `recent` has is not asked again.
- */
-export const withReadsAhead = ({ prefetch, ...probe }: HealthProbe, recent?: RecentReads): HealthProbe => ({
-  ...probe,
-  from: probe.from.map((run, index) => {
-    const [, ...reads] = commandsIfHealthy({ ...probe, mayHaveOldEtcdctl: false }, index)
-    const ahead = new Map(
-      reads.map(({ argv, timeoutMs }) => [
-        argv.join('\0'),
-        recent?.(argv) ?? run(argv, timeoutMs).catch(() => undefined),
-      ]),
-    )
-    return async (argv, timeoutMs) => (await ahead.get(argv.join('\0'))) ?? run(argv, timeoutMs)
-  }),
-})
 
 /**
  * Returns the etcdctl commands of one runner in a health check in which every endpoint is healthy, in order:

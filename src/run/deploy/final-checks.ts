@@ -4,7 +4,6 @@ import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { observedComparison } from '../../observe/data.js'
-import { connectedAhead } from '../../observe/loopback.js'
 import { touchesMembers } from '../../plan/plan-kind.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { membersIn, replacesCa } from '../../plan/stage.js'
@@ -15,8 +14,7 @@ import { probeFromHosts, clientCollector } from '../health/client-collector.js'
 import { probeCommits } from '../health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from '../health/peer-links.js'
 import { findRaftMismatches } from '../health/raft-members.js'
-import { type ReadTimer, readTimerOverSsh } from '../health/read-latency.js'
-import type { ReadAhead } from '../read-ahead.js'
+import { readTimerOverSsh } from '../health/read-latency.js'
 import type { Run } from '../run.js'
 import { checkSettingsInForce, requireSettingsInForce } from './verify-settings.js'
 
@@ -37,8 +35,6 @@ const changesTlsFiles = ({ stages }: ReadyPlan): boolean =>
   certifiedIn(stages).length > 0 || replacesCa(stages)
 
 export interface FinishedPlan {
-  /** Only an empty plan uses it. */
-  readonly readAhead?: ReadAhead | undefined
   readonly plan: ReadyPlan
   readonly observed: Observed
   readonly sites: readonly Site[]
@@ -49,7 +45,7 @@ export interface FinishedPlan {
  * change to members, their connections and settings. `close` calls `verify` if the plan is empty, then
  * records certificate expiry and commit latency.
  */
-export const finalChecks = (run: Run, { plan, observed, sites: all, readAhead }: FinishedPlan) => {
+export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPlan) => {
   const isMember = ({ member }: { readonly member: string }): boolean =>
     run.inputs.desired.members.some(({ name }) => name === member)
   const sites = all.filter(isMember)
@@ -59,36 +55,25 @@ export const finalChecks = (run: Run, { plan, observed, sites: all, readAhead }:
   let effects: ReturnType<typeof checkSettingsInForce> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
-    // Each member's metrics are asked for its peers and, before 3.6, for its quota.
-    const connected = touchesMembers(plan) ? sites.map((site) => connectedAhead(site, 2)) : sites
     const startOtherReads = ({ endpoints }: HealthVerdict): void => {
       // A plan with nothing before its verdict may end a run whose earlier steps have started members.
       if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-        effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints)
+        effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints)
       if (plan.stages.length === 0) return
-      replies = readPeerLinks(endpoints, connected)
+      replies = readPeerLinks(endpoints, sites)
       if (!changesTlsFiles(plan)) return
       certificates = readMemberPems(sites)
       // `close` gets the error. If the verdict fails, nothing awaits this promise.
       certificates.catch(() => undefined)
     }
-    const early = plan.stages.length === 0 ? await readAhead?.take() : undefined
     const collector = clientCollector(run, probeFromHosts(run, sites), {
-      ...(plan.stages.length === 0
-        ? { first: early?.probe, compared: observedComparison(observed) }
-        : { compared: rollComparison(run, plan) }),
+      compared: plan.stages.length === 0 ? observedComparison(observed) : rollComparison(run, plan),
       details: async ({ verdict }) => {
         startOtherReads(verdict)
         return findRaftMismatches(verdict, sites)
       },
     })
-    const openTimer = (): ReadTimer => readTimerOverSsh(run.inputs.desired, sites)
-    await gateOnHealth(run, {
-      ...collector,
-      earlyReads: early?.latencies,
-      // After early reads, a second set of connections is needed only if the first probe fails.
-      timeReads: early?.latencies ? (...args) => openTimer()(...args) : openTimer(),
-    })
+    await gateOnHealth(run, { ...collector, timeReads: readTimerOverSsh(run.inputs.desired, sites) })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
     if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)
     requireSettingsInForce(run, (await effects) ?? [])

@@ -29,7 +29,6 @@ export const planStep = async (seen: Observation, previous?: Decision): Promise<
   const { run, sites } = seen
   const { operation, mode } = run.inputs.desired
   requireCaInputs(run, seen.observed)
-  if (mode === 'do') await seen.readAhead?.start(run, seen.observed)
   const draft = planFrom(run, seen.observed)
   const observed =
     operation === 'deploy'
@@ -78,7 +77,7 @@ export const newStepApplier = (): ApplyStep => {
   const mustProgress = progressGuard()
   const undone: string[] = []
   return async (seen, { plan, target, isPublished }, previous) => {
-    const { observed, readAhead } = seen
+    const { observed } = seen
     const stages = stagesBeforeReplan(plan.stages)
     const untouched = describeStateBeforeStep(previous?.plan)
     mustProgress(stages)
@@ -87,7 +86,7 @@ export const newStepApplier = (): ApplyStep => {
 
     const run = runFor(seen.run, target)
     const sites = sitesForStep(seen.sites, { target, stages, observed })
-    const checks = finalChecks(run, { plan, observed, sites, readAhead })
+    const checks = finalChecks(run, { plan, observed, sites })
     if (stages.length > 0 || hasAbandonedFiles(observed)) {
       const { applyStep } = await loadExecutors()
       const cleanupSites = sitesForStep(seen.cleanupSites, { target, stages, observed })

@@ -16,11 +16,11 @@ import type { HealthVerdict } from '../../health/verdict.js'
 import { releaseWarning } from '../../inputs/etcd.js'
 import { waitHealthy } from '../../observe/health/probe.js'
 import { verdictLines } from '../../report/lines.js'
-import { untilAborted } from '../../time/abort.js'
+import { untilAborted, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
 import { unhealthyFailure } from './failure.js'
-import { giveHeadStart, membersToTime, type ReadTimer, type TimedReads } from './read-latency.js'
+import { membersToTime, type ReadTimer, type TimedReads } from './read-latency.js'
 import { repairLoginNotes } from './repair-login.js'
 
 /** The result of the wait for a healthy cluster. */
@@ -45,8 +45,6 @@ export interface Collector {
   readonly details: (waited: Waited) => Promise<DetailSignals>
   /** Absent: the latency of a member is the duration of its probe. */
   readonly timeReads?: ReadTimer
-  /** Reads that were timed just before the first probe. They count if that probe passes. */
-  readonly earlyReads?: TimedReads | undefined
   /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
   readonly isStopped?: () => Promise<boolean>
   /** Checks whether a host denies the check its access, which also ends the wait. */
@@ -140,7 +138,7 @@ const observeOnce = async (
     expected: { ...context.expected, maxLatencyMs: undefined },
   })
   if (!verdict.healthy) return { probed, verdict }
-  const timed = (isFirst && collector.earlyReads) || timeReads(collector, verdict)
+  const timed = timeReads(collector, verdict)
   const details = isFirst
     ? collectDetails(collector, { verdict, passedAtOnce: true, reads: timed })
     : undefined
@@ -172,8 +170,14 @@ const isAboutSpeed = ({ kind }: HealthFinding): boolean =>
 const timeReads = (collector: Collector, verdict: HealthVerdict): TimedReads =>
   collector.timeReads?.(membersToTime(verdict)) ?? Promise.resolve([])
 
+const HEAD_START_MS = 60
+
+/**
+ * Starts after the hosts have probably served the timed reads, so that its processes do not compete with
+ * them. Waiting for the responses of a distant host would cost a round trip.
+ */
 const collectDetails = (collector: Collector, waited: Waited): Promise<DetailSignals> =>
-  giveHeadStart(waited.reads).then(() => collector.details(waited))
+  waitAtMost(waited.reads, HEAD_START_MS).then(() => collector.details(waited))
 
 /** Waiting brings neither a login, nor permissions, nor another cluster. */
 const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): boolean =>

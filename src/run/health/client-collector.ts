@@ -25,8 +25,6 @@ export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Sit
 }
 
 export interface ClientCollectorOptions extends Partial<Pick<Collector, 'details' | 'isStopped'>> {
-  /** The probe for the first check, if its reads began a moment ago and nothing has changed since. */
-  readonly first?: HealthProbe | undefined
   /** The result of a data comparison earlier in this run, if nothing has changed since. */
   readonly compared?: DataCompared | undefined
 }
@@ -35,7 +33,7 @@ export interface ClientCollectorOptions extends Partial<Pick<Collector, 'details
 export const clientCollector = (
   run: Run,
   probe: HealthProbe,
-  { first, compared, details, isStopped }: ClientCollectorOptions,
+  { compared, details, isStopped }: ClientCollectorOptions,
 ): Collector => {
   let attempts = 0
   let answers: ClusterAnswers | undefined
@@ -43,7 +41,7 @@ export const clientCollector = (
     from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
     everyMs: POLL_INTERVAL_MS,
     probe: async () => {
-      answers = await probeHealth(first && !answers ? first : probe, attempts++)
+      answers = await probeHealth(probe, attempts++)
       return { answers }
     },
     details: async (waited) => {

@@ -1,6 +1,5 @@
 import type { Desired } from '../../cluster/desired.js'
-import { bareHost, portOf } from '../../cluster/member.js'
-import type { Observed } from '../../cluster/observed.js'
+import { portOf } from '../../cluster/member.js'
 import { hasServedRead, type ReadLatency } from '../../health/latency.js'
 import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
@@ -10,9 +9,8 @@ import {
   type ServingMember,
   watchReadLatency,
 } from '../../observe/health/read-latency.js'
-import { connectedAhead } from '../../observe/loopback.js'
+import { preconnect } from '../../observe/loopback.js'
 import { connectToEndpoint } from '../../runner/endpoint-connection.js'
-import { waitAtMost } from '../../time/abort.js'
 import { endpointTls } from '../certificates/client-tls.js'
 import type { Run } from '../run.js'
 
@@ -28,13 +26,6 @@ export type ReadTimer = (
 ) => TimedReads
 
 const OPEN_MS = 2000
-const HEAD_START_MS = 60
-
-/**
- * Waits until the hosts have probably served the reads, so that the processes of the next command do not
- * compete with them. Waiting for the responses of a distant host would cost a round trip.
- */
-export const giveHeadStart = (reads: TimedReads): Promise<void> => waitAtMost(reads, HEAD_START_MS)
 
 export const membersToTime = ({ endpoints }: HealthVerdict): readonly (ServingMember | undefined)[] =>
   endpoints.map((endpoint) => (hasServedRead(endpoint) ? endpoint : undefined))
@@ -59,12 +50,8 @@ export const readTimerOverSsh = (
     members.map(({ name, clientUrl }) => {
       const site = sites.find(({ member }) => member === name)
       if (site?.metricsUrl === undefined) return undefined
-      const [url, connected] = [new URL(site.metricsUrl), connectedAhead(site, 1)]
-      return {
-        url: site.metricsUrl,
-        isClientPort: portOf(url) === portOf(clientUrl),
-        connect: () => connected.openTcp(bareHost(url.hostname), portOf(url), OPEN_MS),
-      }
+      const url = site.metricsUrl
+      return { url, isClientPort: portOf(url) === portOf(clientUrl), connect: preconnect(site, OPEN_MS) }
     }),
   )
 
@@ -76,21 +63,3 @@ export const readTimerAtEndpoints = ({ inputs }: Run): ReadTimer =>
       connect: () => connectToEndpoint(url, endpointTls(inputs)),
     })),
   )
-
-/** Times reads through all members, before their health is checked. Never rejects. */
-export type EarlyReadTimer = () => TimedReads
-
-/**
- * Returns the timer for a deploy that may have nothing to change. Its health check is a single round trip, so
- * the connections must open during the observation. Undefined for other runs, and unless every member runs.
- */
-export const earlyReadTimer = (
-  desired: Desired,
-  sites: readonly Site[],
-  { cluster }: Observed,
-): EarlyReadTimer | undefined => {
-  const statuses = desired.members.map(({ name }) => cluster?.statuses?.find(({ member }) => member === name))
-  if (desired.operation !== 'deploy' || statuses.includes(undefined)) return undefined
-  const timer = readTimerOverSsh(desired, sites)
-  return () => timer(statuses)
-}

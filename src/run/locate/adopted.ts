@@ -29,7 +29,6 @@ import { pathQuestions } from '../../plan/members/model.js'
 import { staysOurs } from '../../plan/state/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
-import { openReadAhead, type ReadAhead } from '../read-ahead.js'
 import type { DiscoveryContext } from '../run.js'
 import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
 import { type Located, makeSites } from './sites.js'
@@ -37,7 +36,6 @@ import { type Located, makeSites } from './sites.js'
 /** A cluster whose members were found, and what they showed. */
 export interface LocatedAndObserved extends Located {
   readonly observed: Observed
-  readonly readAhead?: ReadAhead | undefined
 }
 
 interface ExaminedHost {
@@ -118,8 +116,7 @@ export const observeAdopted = async (
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
   )
-  const readAhead = openReadAhead(located.desired, located.sites, firstPass)
-  return withPathFacts({ ...located, observed: await firstPass.complete(), readAhead })
+  return withPathFacts({ ...located, observed: await firstPass.complete() })
 }
 
 const joinedMemberNames = (desired: Desired): string =>

@@ -28,7 +28,6 @@ import {
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import type { HostSession } from '../../ssh/port.js'
-import { openReadAhead } from '../read-ahead.js'
 import { type DiscoveryContext, runFor } from '../run.js'
 import { observeAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
@@ -63,9 +62,7 @@ export const newMemberFinder = (
     if (found) return found
     search = undefined
     asked = withSettledInputs(asked, last)
-    const sites = makeSites(sessions, desired)
-    const readAhead = openReadAhead(desired, sites, firstPass)
-    return { desired, sites, observed: await firstPass.complete(), readAhead }
+    return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
 }
 
