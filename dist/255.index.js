@@ -1035,6 +1035,19 @@ const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop
 		await driver.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal);
 	}
 };
+const retry = async ({ driver, policy }, call, { shouldStop, everyMs = policy.pollMs, wake, onRetry }) => {
+	for (let attempt = 1;; attempt++) {
+		try {
+			return await call();
+		}
+		catch (error) {
+			if (shouldStop(attempt))
+				throw error;
+			onRetry?.(error);
+		}
+		await driver.sleep(everyMs, wake);
+	}
+};
 const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 	let words = exit_reason/* NO_EXIT_REASON */.yc;
 	try {
@@ -1142,23 +1155,16 @@ const soakMember = async (work, member, { judge, busyMs = 0, soakMs = work.polic
 
 
 const sendConfirmation = async (work, { member, armedUntil }, { done, isSoaked = false } = {}) => {
-	const { driver, policy } = work;
+	const { driver } = work;
 	const turn = isSoaked ? undefined : pendingSoak(work, member);
 	const began = driver.now();
-	for (;;) {
-		try {
-			const outcome = await driver.disarm(member, done, turn);
-			if (turn && outcome === 'confirmed')
-				driver.turns.noteSaved(turn);
-			return outcome;
-		}
-		catch (error) {
-			if (driver.now() > Math.min(armedUntil, cancelDeadline(work, began)))
-				return 'unknown';
-			driver.say(`${member}: the confirmation may not have arrived, sending it again: ${(0,src_failure/* errorSentence */.O8)(error)}`);
-			await driver.sleep(policy.pollMs);
-		}
-	}
+	const outcome = await retry(work, () => driver.disarm(member, done, turn), {
+		shouldStop: () => driver.now() > Math.min(armedUntil, cancelDeadline(work, began)),
+		onRetry: (error) => driver.say(`${member}: the confirmation may not have arrived, sending it again: ${(0,src_failure/* errorSentence */.O8)(error)}`),
+	}).catch(() => 'unknown');
+	if (turn && outcome === 'confirmed')
+		driver.turns.noteSaved(turn);
+	return outcome;
 };
 const ATTEMPTS = 3;
 const RESERVE_MS = 15_000;
@@ -1247,17 +1253,7 @@ const awaitAndDescribeRevert = async (work, { member, version }) => {
 	}
 	return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`;
 };
-const callWithRetries = async ({ driver, policy }, call) => {
-	for (let attempt = 1; attempt < ATTEMPTS; attempt++) {
-		try {
-			return await call();
-		}
-		catch {
-			await driver.sleep(policy.pollMs);
-		}
-	}
-	return call();
-};
+const callWithRetries = (work, call) => retry(work, call, { shouldStop: (attempt) => attempt === ATTEMPTS });
 const tryRevert = (work, member) => callWithRetries(work, () => work.driver.revert(member)).then(() => undefined, src_failure/* errorClause */.Y7);
 const isPastPointOfNoReturn = (work, { member, version }, seen) => {
 	if (!work.task.minorUpgrade || version === undefined)
@@ -3136,19 +3132,16 @@ var restore_record = __webpack_require__(71959);
 // EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
 // EXTERNAL MODULE: ./src/observe/ask.ts
-var ask = __webpack_require__(33309);
+var observe_ask = __webpack_require__(33309);
 // EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
 var stopped = __webpack_require__(1666);
 // EXTERNAL MODULE: external "node:net"
 var external_node_net_ = __webpack_require__(77030);
 // EXTERNAL MODULE: external "node:timers/promises"
 var promises_ = __webpack_require__(58500);
-// EXTERNAL MODULE: ./src/etcd/api/replies.ts
-var replies = __webpack_require__(43941);
 // EXTERNAL MODULE: ./src/observe/loopback.ts
 var loopback = __webpack_require__(34567);
 ;// CONCATENATED MODULE: ./src/apply/ask-member.ts
-
 
 
 
@@ -3191,7 +3184,7 @@ const servesReads = async (hosts, member, isLearner) => {
 	const site = hosts.siteOf(member.name);
 	const ask = metricsClientFor(hosts, member);
 	if (!site || !ask) {
-		const health = await askFromOtherHosts(hosts, member, api_etcdctl/* endpointHealth */.ck, (result) => (0,replies/* healthAnswer */.FY)(result, member.clientUrl));
+		const health = await askFromOtherHosts(hosts, member, observe_ask/* HEALTH */.Pg);
 		return health.ok && readSucceeded(health.value);
 	}
 	const ready = await (0,loopback/* isReady */.i_)(ask, COMMAND_MS);
@@ -3201,15 +3194,15 @@ const servesReads = async (hosts, member, isLearner) => {
 		return false;
 	if (await Promise.race([isLearner, (0,promises_.setTimeout)(QUICK_MS, false, UNREF)]))
 		return false;
-	const health = await answerInTime(runEtcdctlFrom(hosts, member, member, api_etcdctl/* endpointHealth */.ck, (result) => (0,replies/* healthAnswer */.FY)(result, member.clientUrl)));
+	const health = await runEtcdctlFrom(hosts, member, member, observe_ask/* HEALTH */.Pg);
 	return health.ok && readSucceeded(health.value);
 };
 const readSucceeded = ({ healthy, error }) => healthy || error.startsWith('Active Alarm');
-const askFromOtherHosts = async (hosts, member, command, read) => {
+const askFromOtherHosts = async (hosts, member, question) => {
 	const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name));
 	let answer = { ok: false, reason: NO_SESSION };
 	for (const other of others) {
-		answer = await answerInTime(runEtcdctlFrom(hosts, other, member, command, read));
+		answer = await runEtcdctlFrom(hosts, other, member, question);
 		if (answer.ok)
 			return answer;
 	}
@@ -3222,13 +3215,12 @@ const gatewayOrEtcdctl = async (quick, byEtcdctl) => {
 };
 const statusByEtcdctl = async (hosts, member) => {
 	const site = hosts.siteOf(member.name);
-	if (!site) {
-		return askFromOtherHosts(hosts, member, api_etcdctl/* endpointStatus */.WR, (result) => (0,replies/* statusAnswer */.p6)(result, member.clientUrl));
-	}
+	if (!site)
+		return askFromOtherHosts(hosts, member, observe_ask/* STATUS */.XQ);
 	const isClosed = await Promise.race([nobodyListens(site, member), (0,promises_.setTimeout)(COMMAND_MS, undefined, UNREF)]);
 	if (isClosed)
 		return { ok: false, reason: `nothing listens on ${member.clientUrl}` };
-	const ask = (from) => answerInTime(runEtcdctlFrom(hosts, from, member, api_etcdctl/* endpointStatus */.WR, (result) => (0,replies/* statusAnswer */.p6)(result, member.clientUrl)));
+	const ask = (from) => runEtcdctlFrom(hosts, from, member, observe_ask/* STATUS */.XQ);
 	const { members } = hosts;
 	const index = members.indexOf(member);
 	const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) => hosts.siteOf(name));
@@ -3268,7 +3260,7 @@ const readMemberList = async (hosts, readiness) => {
 		if (!found)
 			return (0,raft_members/* mostCompleteList */.ds)(lists);
 		asked.add(found);
-		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () => answerInTime(runEtcdctlFrom(hosts, found, found, api_etcdctl/* memberList */.JD, (result) => (0,replies/* toAnswer */.Gl)(result, replies/* parseMemberList */.Gv))));
+		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () => runEtcdctlFrom(hosts, found, found, observe_ask/* MEMBERS */.kH));
 		// If a member seems never to have started, another member's list may be more complete.
 		if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
 			return listed.value;
@@ -3276,10 +3268,10 @@ const readMemberList = async (hosts, readiness) => {
 			lists.push(listed.value);
 	}
 };
-const runEtcdctlFrom = ({ siteOf }, from, to, command, read) => {
+const runEtcdctlFrom = ({ siteOf }, from, to, { command, read }) => {
 	const site = siteOf(from.name);
 	const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS });
-	return site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then(read);
+	return answerInTime(site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then((result) => read(result, to.clientUrl)));
 };
 const answerInTime = async (work) => {
 	if (!work)
@@ -3384,7 +3376,7 @@ const servingHosts = async ({ observed, hosts: all }, hosts) => {
 			? site
 			: (all.find((host) => (0,state_hosts/* hostOf */.w4)(observed, host.member).binaries.etcdctl)?.site ?? site);
 		const access = { endpoint: member.clientUrl, commandTimeoutMs: start_ANSWER_MS };
-		const answer = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(asker), access }, ask/* HEALTH */.Pg);
+		const answer = await (0,observe_ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(asker), access }, observe_ask/* HEALTH */.Pg);
 		return answer.ok && readSucceeded(answer.value);
 	}));
 	return hosts.filter((_, index) => serve[index]);
@@ -3671,17 +3663,10 @@ const verifyWithRetries = async (work, { member, sick }, pending, prove) => {
 	const beside = task.members
 		.map(({ name }) => name)
 		.filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)));
-	for (;;) {
-		try {
-			await prove(member, { beside, serves: task.clusterId !== '' });
-			return undefined;
-		}
-		catch (error) {
-			if (work.cancelledAt !== undefined || driver.now() + policy.pollMs > until)
-				return { error };
-		}
-		await driver.sleep(policy.pollMs, work.signal);
-	}
+	return retry(work, () => prove(member, { beside, serves: task.clusterId !== '' }), {
+		shouldStop: () => work.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
+		wake: work.signal,
+	}).then(() => undefined, (error) => ({ error }));
 };
 const isUnfitAsPeer = (work, sick, name) => wasCutOff(work, name) || sick.includes(name);
 const soakOrRevert = async (work, { member, sick }, pending, before) => {
@@ -3773,18 +3758,12 @@ const retryRequest = async (work, member, { phase, what, state, ask }) => {
 	const { driver, policy, signal } = work;
 	enterPhase(work, member, phase);
 	const until = driver.now() + policy.timeoutMs;
-	for (;;) {
-		try {
-			return await ask();
-		}
-		catch (cause) {
-			if (signal.aborted)
-				throw cancelledBefore(work, `the change of ${member} was complete; ${state}`);
-			if (driver.now() + members_RETRY_MS > until)
-				throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause });
-			await driver.sleep(members_RETRY_MS, signal);
-		}
-	}
+	const shouldStop = () => signal.aborted || driver.now() + members_RETRY_MS > until;
+	return retry(work, ask, { shouldStop, everyMs: members_RETRY_MS, wake: signal }).catch((cause) => {
+		if (signal.aborted)
+			throw cancelledBefore(work, `the change of ${member} was complete; ${state}`);
+		throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause });
+	});
 };
 const chooseCoordinator = async (work, member) => {
 	const { view } = await observe(work, []);
@@ -4034,17 +4013,10 @@ const readdressAfterRestart = async (work, member, { id, to }) => retryRequest(w
 const restoreOldAddress = async (work, member, { id, from, to }) => {
 	const { driver, policy } = work;
 	const began = driver.now();
-	for (;;) {
-		try {
-			return await driver.readdress(id, from, await chooseCoordinator(work, member));
-		}
-		catch (error) {
-			if (driver.now() + policy.pollMs > Math.min(began + policy.timeoutMs, cancelDeadline(work, began))) {
-				return driver.say(`${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${(0,src_failure/* errorClause */.Y7)(error)}`);
-			}
-			await driver.sleep(policy.pollMs);
-		}
-	}
+	const deadline = () => Math.min(began + policy.timeoutMs, cancelDeadline(work, began));
+	await retry(work, async () => driver.readdress(id, from, await chooseCoordinator(work, member)), {
+		shouldStop: () => driver.now() + policy.pollMs > deadline(),
+	}).catch((error) => driver.say(`${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
 const checkBeforeRestart = async (work, turn, pending) => {
 	const { driver, policy, task } = work;
@@ -4257,6 +4229,8 @@ var database = __webpack_require__(56555);
 var downgrade = __webpack_require__(59854);
 // EXTERNAL MODULE: ./src/cluster/data/snapshots.ts
 var snapshots = __webpack_require__(25974);
+// EXTERNAL MODULE: ./src/etcd/api/replies.ts
+var replies = __webpack_require__(43941);
 // EXTERNAL MODULE: ./src/etcd/storage/data.ts
 var storage_data = __webpack_require__(49830);
 // EXTERNAL MODULE: ./src/host/scratch-member.ts
@@ -4317,9 +4291,9 @@ const requireTestRestoreMatches = async (snapshot) => {
 	// The member is asked before the restore, because it keeps compacting. It cannot hash the revision that it
 	// has compacted to (observe/data.ts), but it can always hash its newest one.
 	const known = age === 'right' ? await hashAt(revision) : undefined;
-	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(ask/* NEWEST */.RX);
+	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(observe_ask/* NEWEST */.RX);
 	const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision);
-	const [member, at] = isNewest ? [newest, ask/* NEWEST */.RX] : [known, revision];
+	const [member, at] = isNewest ? [newest, observe_ask/* NEWEST */.RX] : [known, revision];
 	if (!member.ok)
 		throw fail(`its member returned no hash of its keys: ${member.reason}`, src_failure/* RETRY */.p6);
 	const { compactRevision } = member.value;
@@ -4350,10 +4324,10 @@ const requireTestRestoreMatches = async (snapshot) => {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* runOf */.ng)('health'),
 		});
-	return at === ask/* NEWEST */.RX ? scratch.revision : revision;
+	return at === observe_ask/* NEWEST */.RX ? scratch.revision : revision;
 };
 const restoreDifference = (member, scratch, at) => {
-	if (at === ask/* NEWEST */.RX && member.revision !== scratch.revision) {
+	if (at === observe_ask/* NEWEST */.RX && member.revision !== scratch.revision) {
 		return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
 	}
 	if (member.compactRevision !== scratch.compactRevision) {
@@ -4372,7 +4346,7 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 		throw fail('cannot check the snapshot against the data of its member', answer.reason, src_failure/* RETRY */.p6);
 	};
 	const compacted = async () => {
-		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, ask/* NEWEST */.RX));
+		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, observe_ask/* NEWEST */.RX));
 		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(result, access.endpoint)).compactRevision;
 	};
 	const age = await judgeSnapshotRevision(revision, {
@@ -4911,7 +4885,7 @@ const preloadDatabase = (site) => site
 const STATUS_TIMEOUT_MS = 3000;
 const memberQueriesAt = ({ name, clientUrl }, site) => ({
 	name,
-	status: async () => ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
+	status: async () => observe_ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, observe_ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
 	hash: async (revision, status) => {
 		if (site.member === name && (0,divergence/* hashPaceFor */.FG)([status]) === 'one by one')
 			await preloadDatabase(site);
@@ -4952,13 +4926,13 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 	const own = await source.status();
 	if (!own.ok)
 		return { compared: unknownComparison(`${source.name}: ${own.reason}`) };
-	const first = await source.hash(ask/* NEWEST */.RX, own.value);
+	const first = await source.hash(observe_ask/* NEWEST */.RX, own.value);
 	if (!first.ok)
 		return { compared: unknownComparison(`${source.name}: ${first.reason}`) };
 	const { revision, compactRevision, hash } = first.value;
 	const { version } = own.value;
 	// At its compact revision a member returns a hash that it has cached, which hides later damage.
-	const at = revision === compactRevision ? ask/* NEWEST */.RX : revision;
+	const at = revision === compactRevision ? observe_ask/* NEWEST */.RX : revision;
 	const hashes = [{ name: source.name, version, hash, compactRevision }];
 	const reasons = [];
 	let mayPass = false;
@@ -4975,7 +4949,7 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 			continue;
 		}
 		const theirs = answer.value;
-		if (theirs.compactRevision !== compactRevision || (at === ask/* NEWEST */.RX && theirs.revision !== revision)) {
+		if (theirs.compactRevision !== compactRevision || (at === observe_ask/* NEWEST */.RX && theirs.revision !== revision)) {
 			reasons.push(`${name} is at another revision or compaction`);
 			mayPass = true;
 		}
@@ -10561,7 +10535,7 @@ const observeEndpoints = async ({ inputs: { desired } }, run) => {
 	const { endpoint } = sourceEndpoint(first) ?? {};
 	if (endpoint === undefined || first.cluster.clusterId === '')
 		return first;
-	const denial = await (0,ask/* probeRootAccess */.z6)(run, endpoint);
+	const denial = await (0,observe_ask/* probeRootAccess */.z6)(run, endpoint);
 	if (denial !== undefined)
 		return { ...first, denial };
 	const { divergence } = await (0,observe_data/* compareData */.E5)((0,health_probe/* comparableMembers */.Y7)(answers), (0,health_probe/* dataQueries */.jG)(probe, answers));
@@ -10581,8 +10555,8 @@ const observeEndpoints = async ({ inputs: { desired } }, run) => {
 };
 const dataSourceAt = (run, { name, endpoint }) => ({
 	name,
-	status: () => (0,ask/* askEndpoint */.Nn)({ run, access: { endpoint } }, ask/* STATUS */.XQ),
-	hash: (revision, { dbSize }) => (0,ask/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
+	status: () => (0,observe_ask/* askEndpoint */.Nn)({ run, access: { endpoint } }, observe_ask/* STATUS */.XQ),
+	hash: (revision, { dbSize }) => (0,observe_ask/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
 });
 const NO_FILE = 'no member was touched, and no file was left on this machine';
 const requireSpaceFor = (run, folder, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(folder, size).catch((cause) => {
@@ -10619,7 +10593,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 	};
 	run.live.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
 	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_RATE) }, path);
-	await valueOf('cannot save a snapshot', (0,ask/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
+	await valueOf('cannot save a snapshot', (0,observe_ask/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
 	const witness = dataSourceAt(etcdctl, source);
 	const after = await valueOf(NOT_COMPARED, witness.status());
 	if (after.memberId !== source.memberId)
@@ -10636,11 +10610,11 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 		throw fail('cannot verify the snapshot on this machine', mismatch, {
 			next: 'set hosts instead of endpoints',
 		});
-	const { revision } = await valueOf('the snapshot cannot be read back', (0,ask/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
+	const { revision } = await valueOf('the snapshot cannot be read back', (0,observe_ask/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
 	const age = await judgeSnapshotRevision(revision, {
 		before: cluster.statuses.find(({ member }) => member === name).revision,
 		after: after.revision,
-		compacted: async () => (await valueOf(NOT_COMPARED, witness.hash(ask/* NEWEST */.RX, after))).compactRevision,
+		compacted: async () => (await valueOf(NOT_COMPARED, witness.hash(observe_ask/* NEWEST */.RX, after))).compactRevision,
 	});
 	if (typeof age === 'object')
 		throw fail('the snapshot does not match the data of its member', age.wrong);
@@ -11477,8 +11451,8 @@ const diagnose = (asked) => (0,run_sessions/* withLocatedMembers */.uA)(asked, a
 
 // EXTERNAL MODULE: ./src/run/deploy/final-checks.ts + 2 modules
 var final_checks = __webpack_require__(85532);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 2 modules
-var for_changes = __webpack_require__(14634);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
+var for_changes = __webpack_require__(38470);
 ;// CONCATENATED MODULE: ./src/run/restart.ts
 
 
@@ -13182,4 +13156,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1400,8 +1400,8 @@ var advice = __webpack_require__(92982);
 var adopted = __webpack_require__(56266);
 // EXTERNAL MODULE: ./src/plan/state/versions.ts
 var versions = __webpack_require__(80572);
-// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 2 modules
-var for_changes = __webpack_require__(14634);
+// EXTERNAL MODULE: ./src/run/locate/for-changes.ts + 1 modules
+var for_changes = __webpack_require__(38470);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
@@ -2102,4 +2102,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');

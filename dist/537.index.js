@@ -651,8 +651,6 @@ const planStep = async (seen, previous) => {
 	const { run, sites } = seen;
 	const { operation, mode } = run.inputs.desired;
 	requireCaInputs(run, seen.observed);
-	if (mode === 'do')
-		await seen.readAhead?.start(run, seen.observed);
 	const draft = (0,decide/* planFrom */.MI)(run, seen.observed);
 	const observed = operation === 'deploy'
 		? await withHistories(seen.observed, sites, previous?.plan, draft.plan)
@@ -678,7 +676,7 @@ const newStepApplier = () => {
 	const mustProgress = progressGuard();
 	const undone = [];
 	return async (seen, { plan, target, isPublished }, previous) => {
-		const { observed, readAhead } = seen;
+		const { observed } = seen;
 		const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
 		const untouched = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
 		mustProgress(stages);
@@ -687,7 +685,7 @@ const newStepApplier = () => {
 			await checkReleases(seen.run, plan, { observed, next: stages, state: untouched });
 		const run = (0,run_run/* runFor */.PJ)(seen.run, target);
 		const sites = (0,locate_sites/* sitesForStep */.wp)(seen.sites, { target, stages, observed });
-		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites, readAhead });
+		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 		if (stages.length > 0 || hasAbandonedFiles(observed)) {
 			const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
 			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, { target, stages, observed });
@@ -804,4 +802,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');

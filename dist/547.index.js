@@ -1834,4 +1834,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -2610,7 +2610,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { asksFor, about } = commandLine;
 	if (asksFor === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(18), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(about || undefined);
 	}
 	else if (asksFor === 'etcdctl') {
@@ -2618,7 +2618,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (asksFor === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(18), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(830), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 45000));
 		process.exitCode = await init(commandLine, {
@@ -21158,13 +21158,15 @@ const observedComparison = ({ cluster, silent = [] }) => {
 /* unused harmony export gatewayReader */
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
 /* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
 /* harmony import */ var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(5587);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48992);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(48992);
+/* harmony import */ var _http_response_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(13492);
+
 
 
 
@@ -21174,10 +21176,12 @@ const observedComparison = ({ cluster, silent = [] }) => {
 
 
 const SLACK_MS = 3000;
-const MAX_CHARACTERS = 4 * 1024 * 1024;
 const gatewayPost = (agent, endpoint, requestMs = _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .USUAL_REQUEST_MS */ .kh, login, session = { token: '' }) => {
 	return async (path, body, timeoutMs = requestMs + SLACK_MS) => {
-		const post = (to, what) => postJson(agent, new URL(to, endpoint), what, { ...session, timeoutMs, hasLogin: login !== undefined });
+		const post = (to, what) => {
+			const headers = gatewayHeaders(session.token, login !== undefined);
+			return postJson((0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(new URL(to, endpoint), { agent, method: 'POST', headers }), what, timeoutMs);
+		};
 		try {
 			return await post(path, body);
 		}
@@ -21186,7 +21190,7 @@ const gatewayPost = (agent, endpoint, requestMs = _etcd_api_etcdctl_js__WEBPACK_
 				throw error;
 			session.token = '';
 			const answer = await post('/v3/auth/authenticate', { name: login.user, password: login.password() });
-			session.token = String((0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .jsonFields */ .yX)(answer)['token']);
+			session.token = String((0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .jsonFields */ .yX)(answer)['token']);
 			return post(path, body);
 		}
 	};
@@ -21198,42 +21202,21 @@ const gatewayHeaders = (token, hasLogin) => ({
 	...(hasLogin && { Accept: 'application/json' }),
 	...(token !== '' && { Authorization: token }),
 });
-const postJson = (agent, url, body, { token, timeoutMs, hasLogin, }) => new Promise((resolve, reject) => {
-	const text = JSON.stringify(body);
-	const call = (0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(url, {
-		agent,
-		method: 'POST',
-		headers: { ...gatewayHeaders(token, hasLogin), 'Content-Length': Buffer.byteLength(text) },
-	});
-	const timer = setTimeout(() => call.destroy(new Error(`no answer within ${timeoutMs / 1000} s`)), timeoutMs);
-	call.once('close', () => clearTimeout(timer));
-	call.once('error', reject);
-	call.once('response', (response) => {
-		let answer = '';
-		response.setEncoding('utf8').on('data', (piece) => {
-			answer += piece;
-			if (answer.length <= MAX_CHARACTERS)
-				return;
-			reject(new Error(`it answers with more than ${MAX_CHARACTERS} characters`));
-			call.destroy();
-		});
-		response.once('error', reject);
-		response.once('end', () => {
-			const { statusCode = 0 } = response;
-			if (statusCode === 404)
-				reject(new Error('its JSON gateway is disabled'));
-			else if (statusCode !== 200)
-				reject(new Error(gatewayErrorMessage(answer) || `HTTP status ${statusCode}`));
-			else
-				resolve(answer);
-		});
-	});
-	call.end(text);
-});
+const postJson = async (call, json, timeoutMs) => {
+	const text = JSON.stringify(json);
+	call.setHeader('Content-Length', Buffer.byteLength(text)).end(text);
+	const timeoutMessage = `no answer within ${timeoutMs / 1000} s`;
+	const { status, body } = await (0,_http_response_js__WEBPACK_IMPORTED_MODULE_6__/* .readResponse */ .U)(call, { timeoutMs, timeoutMessage });
+	if (status === 404)
+		throw new Error('its JSON gateway is disabled');
+	if (status !== 200)
+		throw new Error(gatewayErrorMessage(body) || `HTTP status ${status}`);
+	return body;
+};
 const gatewayErrorMessage = (text) => {
 	if (text.startsWith('CommonName of client sending a request against gateway'))
 		return 'authentication is enabled, so the JSON gateway rejects client certificates that have a common name (CN)';
-	const { error, message } = (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .jsonFields */ .yX)(text);
+	const { error, message } = (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .jsonFields */ .yX)(text);
 	if (typeof error === 'string')
 		return error;
 	return typeof message === 'string' ? message : '';
@@ -21259,7 +21242,7 @@ const gatewayWriter = (agent, endpoint, requestMs, login) => {
 	const post = gatewayPost(agent, endpoint, requestMs, login, session);
 	return {
 		grant: async (seconds) => {
-			const { ID } = (0,_text_js__WEBPACK_IMPORTED_MODULE_6__/* .jsonFields */ .yX)(await post('/v3/lease/grant', { TTL: String(seconds) }));
+			const { ID } = (0,_text_js__WEBPACK_IMPORTED_MODULE_7__/* .jsonFields */ .yX)(await post('/v3/lease/grant', { TTL: String(seconds) }));
 			if (typeof ID !== 'string' || !/^-?\d+$/.test(ID))
 				throw new Error('the answer names no lease');
 			return ID;
@@ -21283,7 +21266,7 @@ const putBody = (key, value, lease) => ({
 	lease,
 });
 const base64 = (text) => Buffer.from(text, 'utf8').toString('base64');
-const memberAgent = (site, member, tls) => (0,_ssh_forward_js__WEBPACK_IMPORTED_MODULE_5__/* .forwardedAgent */ .cH)(site, member.address, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .portOf */ .HM)(member.clientUrl), tls);
+const memberAgent = (site, member, tls) => (0,_ssh_forward_js__WEBPACK_IMPORTED_MODULE_5__/* .forwardedAgent */ .cH)(site, member.address, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_8__/* .portOf */ .HM)(member.clientUrl), tls);
 const memberSites = ({ members }, sites) => sites.flatMap((site) => {
 	const member = members.find(({ name }) => name === site.member);
 	return member ? [{ member, site }] : [];
@@ -21869,7 +21852,6 @@ const pipelinedText = ({ url, headers = {}, body }) => [
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Xi: function() { return /* binding */ withReadsAhead; },
 /* harmony export */   Y7: function() { return /* binding */ comparableMembers; },
 /* harmony export */   hq: function() { return /* binding */ waitHealthy; },
 /* harmony export */   jG: function() { return /* binding */ dataQueries; },
@@ -21989,17 +21971,6 @@ const withFirewallNamed = (entry, ownReason) => {
 		value: { ...entry, isHostUnreachable: true, cause: causes.filter((cause) => cause !== '').join('; ') },
 	};
 };
-const withReadsAhead = ({ prefetch, ...probe }, recent) => ({
-	...probe,
-	from: probe.from.map((run, index) => {
-		const [, ...reads] = commandsIfHealthy({ ...probe, mayHaveOldEtcdctl: false }, index);
-		const ahead = new Map(reads.map(({ argv, timeoutMs }) => [
-			argv.join('\0'),
-			recent?.(argv) ?? run(argv, timeoutMs).catch(() => undefined),
-		]));
-		return async (argv, timeoutMs) => (await ahead.get(argv.join('\0'))) ?? run(argv, timeoutMs);
-	}),
-});
 const commandsIfHealthy = ({ endpoints, commandTimeoutMs, mayHaveOldEtcdctl }, runner) => {
 	const target = endpoints.find(({ own }) => own === runner);
 	if (target === undefined)
@@ -22150,6 +22121,62 @@ const runSelfCheck = async (ask, version, timeoutMs) => {
 	return { tookMs, error, alarm: hasHealth ? alarm : undefined };
 };
 const ALARM_REASON = 'ALARM ';
+
+
+/***/ }),
+
+/***/ 13492:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   U: function() { return /* binding */ readResponse; }
+/* harmony export */ });
+/* harmony import */ var node_zlib__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(38522);
+/* harmony import */ var node_zlib__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_zlib__WEBPACK_IMPORTED_MODULE_0__);
+
+const MAX_CHARACTERS = 4 * 1024 * 1024;
+const MAX_LINE_LENGTH = 1000;
+const readResponse = (request, { timeoutMs, timeoutMessage, enough, keepAlive = false }) => new Promise((resolve, reject) => {
+	const timer = setTimeout(() => {
+		reject(new Error(timeoutMessage));
+		request.destroy();
+	}, timeoutMs);
+	request.once('close', () => clearTimeout(timer));
+	request.on('error', reject);
+	request.once('response', (response) => {
+		const { statusCode: status = 0, headers } = response;
+		const body = headers['content-encoding'] === 'gzip' ? response.pipe((0,node_zlib__WEBPACK_IMPORTED_MODULE_0__.createGunzip)()).on('error', reject) : response;
+		const chunks = [];
+		let characters = 0;
+		let line = '';
+		const done = () => resolve({ status, headers, body: chunks.join('') });
+		const read = (chunk) => {
+			chunks.push(chunk);
+			// Only the new chunk is searched, together with the unfinished line before it.
+			const unsearched = line + chunk;
+			line = unsearched.slice(Math.max(unsearched.lastIndexOf('\n'), 0)).slice(-MAX_LINE_LENGTH);
+			if (!enough?.test(unsearched))
+				return;
+			done();
+			body.off('data', read);
+			if (keepAlive)
+				body.resume();
+			else
+				request.destroy();
+		};
+		body.setEncoding('utf8').on('data', (chunk) => {
+			characters += chunk.length;
+			if (characters <= MAX_CHARACTERS)
+				return;
+			reject(new Error(`it answers with more than ${MAX_CHARACTERS} characters`));
+			body.destroy();
+			request.destroy();
+		});
+		body.on('data', read);
+		body.once('end', done);
+		response.on('error', reject);
+	});
+});
 
 
 /***/ }),
@@ -22365,21 +22392,20 @@ const peerReports = (hosts, cluster, peers) => hosts.map(({ member: { name, peer
 /* harmony export */   Z1: function() { return /* binding */ askLoopback; },
 /* harmony export */   bo: function() { return /* binding */ parseActivePeers; },
 /* harmony export */   cv: function() { return /* binding */ keptLoopback; },
-/* harmony export */   hw: function() { return /* binding */ connectedAhead; },
 /* harmony export */   i_: function() { return /* binding */ isReady; },
+/* harmony export */   kZ: function() { return /* binding */ preconnect; },
 /* harmony export */   o9: function() { return /* binding */ readMemberMetrics; }
 /* harmony export */ });
 /* unused harmony export loopbackAgent */
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(37067);
 /* harmony import */ var node_http__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_http__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var node_zlib__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(38522);
-/* harmony import */ var node_zlib__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_zlib__WEBPACK_IMPORTED_MODULE_1__);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
 /* harmony import */ var _etcd_api_metrics_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(75632);
-/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
-/* harmony import */ var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5587);
-/* harmony import */ var _ssh_port_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(18143);
-/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2343);
+/* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
+/* harmony import */ var _ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5587);
+/* harmony import */ var _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(18143);
+/* harmony import */ var _time_abort_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(2343);
+/* harmony import */ var _http_response_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(13492);
 
 
 
@@ -22388,15 +22414,13 @@ const peerReports = (hosts, cluster, peers) => hosts.map(({ member: { name, peer
 
 
 
-const MAX_CHARACTERS = 4 * 1024 * 1024;
-const MAX_LINE_LENGTH = 1000;
-const loopbackAgent = (site) => (0,_ssh_forward_js__WEBPACK_IMPORTED_MODULE_3__/* .forwardedAgent */ .cH)(site.metricsUrl ? site : NO_METRICS, ...metricsSocket(site));
+const loopbackAgent = (site) => (0,_ssh_forward_js__WEBPACK_IMPORTED_MODULE_2__/* .forwardedAgent */ .cH)(site.metricsUrl ? site : NO_METRICS, ...metricsSocket(site));
 const metricsSocket = ({ metricsUrl }) => {
-	const url = new URL(metricsUrl ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .METRICS_URL */ ._O);
+	const url = new URL(metricsUrl ?? _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_URL */ ._O);
 	return [(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(url.hostname), (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .portOf */ .HM)(url)];
 };
 const NO_METRICS = {
-	openTcp: () => Promise.reject(new _ssh_port_js__WEBPACK_IMPORTED_MODULE_4__/* .OpenFailure */ .B('refused', 'the member serves no metrics')),
+	openTcp: () => Promise.reject(new _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B('refused', 'the member serves no metrics')),
 };
 const askLoopback = (site) => async (request) => {
 	const agent = loopbackAgent(site);
@@ -22407,82 +22431,43 @@ const askLoopback = (site) => async (request) => {
 		agent.destroy();
 	}
 };
-const AHEAD_MS = 5000;
-const connectedAhead = (site, count) => {
-	if (!site.metricsUrl)
-		return site;
-	const [address, port] = metricsSocket(site);
+const MAX_IDLE_MS = 5000;
+const preconnect = (site, timeoutMs) => {
+	const connect = (limitMs) => site.openTcp(...metricsSocket(site), limitMs);
 	// Nothing arrives before a request, but only a stream that is read notices its end.
-	const spares = Array.from({ length: count }, () => site.openTcp(address, port, AHEAD_MS).then((stream) => stream.resume(), () => undefined));
-	const closeUnused = () => spares.splice(0).forEach((spare) => void spare.then((one) => one?.destroy()));
-	setTimeout(closeUnused, AHEAD_MS).unref();
-	const openTcp = async (to, toPort, timeoutMs) => {
-		const spare = to === address && toPort === port ? await spares.pop() : undefined;
-		return spare?.destroyed === false ? spare : site.openTcp(to, toPort, timeoutMs);
+	const unused = [
+		connect(MAX_IDLE_MS).then((stream) => stream.resume(), () => undefined),
+	];
+	setTimeout(() => void unused.pop()?.then((stream) => stream?.destroy()), MAX_IDLE_MS).unref();
+	return async () => {
+		const stream = await unused.pop();
+		return stream?.destroyed === false ? stream : connect(timeoutMs);
 	};
-	return { ...site, openTcp };
 };
 const startMetricsRequest = (agent, { path, timeoutMs, enough, compressed, spentMs = 0 }, keep = false) => {
-	const call = (0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(new URL(path, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .METRICS_URL */ ._O), {
+	const call = (0,node_http__WEBPACK_IMPORTED_MODULE_0__.request)(new URL(path, _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_URL */ ._O), {
 		agent,
 		headers: { Connection: keep ? 'keep-alive' : 'close', ...(compressed && { 'Accept-Encoding': 'gzip' }) },
 	});
-	const reply = new Promise((resolve, reject) => {
-		const timer = setTimeout(() => {
-			reject(new Error(`no answer within ${Math.round(timeoutMs)} ms`));
-			call.destroy();
-		}, Math.max(1, timeoutMs - spentMs));
-		call.once('close', () => clearTimeout(timer));
-		call.on('error', reject);
-		call.once('response', (response) => {
-			const body = response.headers['content-encoding'] === 'gzip'
-				? response.pipe((0,node_zlib__WEBPACK_IMPORTED_MODULE_1__.createGunzip)()).on('error', reject)
-				: response;
-			const pieces = [];
-			let characters = 0;
-			let line = '';
-			const done = () => resolve({
-				kind: 'answered',
-				status: response.statusCode ?? 0,
-				body: pieces.join(''),
-				...(compressed && { date: response.headers.date }),
-			});
-			const read = (piece) => {
-				pieces.push(piece);
-				// Only the new piece is searched, together with the unfinished line before it.
-				const fresh = line + piece;
-				line = fresh.slice(Math.max(fresh.lastIndexOf('\n'), 0)).slice(-MAX_LINE_LENGTH);
-				if (!enough?.test(fresh))
-					return;
-				done();
-				body.off('data', read);
-				if (keep)
-					body.resume();
-				else
-					call.destroy();
-			};
-			body.setEncoding('utf8').on('data', (piece) => {
-				characters += piece.length;
-				if (characters <= MAX_CHARACTERS)
-					return;
-				reject(new Error(`it answers with more than ${MAX_CHARACTERS} characters`));
-				body.destroy();
-				call.destroy();
-			});
-			body.on('data', read);
-			body.once('end', done);
-			response.on('error', reject);
-		});
-		call.end();
-	}).catch(errorReply);
+	const reply = (0,_http_response_js__WEBPACK_IMPORTED_MODULE_5__/* .readResponse */ .U)(call.end(), {
+		timeoutMs: Math.max(1, timeoutMs - spentMs),
+		timeoutMessage: `no answer within ${Math.round(timeoutMs)} ms`,
+		enough,
+		keepAlive: keep,
+	}).then(({ status, headers, body }) => ({
+		kind: 'answered',
+		status,
+		body,
+		...(compressed && { date: headers.date }),
+	}), errorReply);
 	return { reply, reused: () => call.reusedSocket };
 };
 const errorReply = (error) => {
-	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_4__/* .OpenFailure */ .B && error.kind === 'refused')
+	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'refused')
 		return { kind: 'nobody' };
-	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_4__/* .OpenFailure */ .B && error.kind === 'prohibited')
+	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'prohibited')
 		return { kind: 'no-forwarding' };
-	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_4__/* .OpenFailure */ .B && error.kind === 'failed')
+	if (error instanceof _ssh_port_js__WEBPACK_IMPORTED_MODULE_3__/* .OpenFailure */ .B && error.kind === 'failed')
 		return { kind: 'failed', reason: error.message, wasNotForwarded: true };
 	return { kind: 'failed', reason: error instanceof Error ? error.message : String(error) };
 };
@@ -22508,7 +22493,7 @@ const keptLoopback = (site) => {
 		ask: async (request) => {
 			const began = performance.now();
 			const first = startMetricsRequest(agent, request, true);
-			const early = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_5__/* .undefinedIfLate */ .Sq)(first.reply, request.timeoutMs / 2);
+			const early = await (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(first.reply, request.timeoutMs / 2);
 			if (early?.kind === 'answered' || !first.reused())
 				return first.reply;
 			const second = askLoopback(site)({ ...request, spentMs: performance.now() - began });
@@ -34353,7 +34338,7 @@ const observeOnce = async (collector, context, isFirst) => {
 	});
 	if (!verdict.healthy)
 		return { probed, verdict };
-	const timed = (isFirst && collector.earlyReads) || timeReads(collector, verdict);
+	const timed = timeReads(collector, verdict);
 	const details = isFirst
 		? collectDetails(collector, { verdict, passedAtOnce: true, reads: timed })
 		: undefined;
@@ -34369,7 +34354,8 @@ const watchReads = async (collector, { expected }, verdict, measured) => expecte
 	: measured;
 const isAboutSpeed = ({ kind }) => ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind);
 const timeReads = (collector, verdict) => collector.timeReads?.((0,read_latency/* membersToTime */._s)(verdict)) ?? Promise.resolve([]);
-const collectDetails = (collector, waited) => (0,read_latency/* giveHeadStart */.YC)(waited.reads).then(() => collector.details(waited));
+const HEAD_START_MS = 60;
+const collectDetails = (collector, waited) => (0,abort/* waitAtMost */._R)(waited.reads, HEAD_START_MS).then(() => collector.details(waited));
 const isWaitingPointless = (verdict, { expected }) => (0,advice/* cannotBeJudged */.ed)(verdict) ||
 	(expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId);
 const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, from) => {
@@ -34449,14 +34435,14 @@ const probeFromHosts = ({ inputs: { desired } }, sites) => {
 		prefetch: (runner, commands) => (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .prefetchingEtcdctl */ .R4)(able[runner], commands),
 	};
 };
-const clientCollector = (run, probe, { first, compared, details, isStopped }) => {
+const clientCollector = (run, probe, { compared, details, isStopped }) => {
 	let attempts = 0;
 	let answers;
 	return {
 		from: run.inputs.desired.endpoints.length > 0 ? 'endpoints' : 'hosts',
 		everyMs: POLL_INTERVAL_MS,
 		probe: async () => {
-			answers = await (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .probeHealth */ .v_)(first && !answers ? first : probe, attempts++);
+			answers = await (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .probeHealth */ .v_)(probe, attempts++);
 			return { answers };
 		},
 		details: async (waited) => {
@@ -35114,8 +35100,6 @@ const findRaftMismatches = async ({ endpoints, members }, sites) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  pU: function() { return /* binding */ earlyReadTimer; },
-  YC: function() { return /* binding */ giveHeadStart; },
   _s: function() { return /* binding */ membersToTime; },
   Dg: function() { return /* binding */ readTimerAtEndpoints; },
   Ch: function() { return /* binding */ readTimerOverSsh; }
@@ -35228,10 +35212,7 @@ var client_tls = __webpack_require__(51055);
 
 
 
-
 const OPEN_MS = 2000;
-const HEAD_START_MS = 60;
-const giveHeadStart = (reads) => (0,abort/* waitAtMost */._R)(reads, HEAD_START_MS);
 const membersToTime = ({ endpoints }) => endpoints.map((endpoint) => ((0,latency/* hasServedRead */.SJ)(endpoint) ? endpoint : undefined));
 const timerOnRoutes = (routes) => (members, measured) => Promise.all(routes.map(async (route, index) => {
 	const member = members[index];
@@ -35243,25 +35224,14 @@ const readTimerOverSsh = ({ members }, sites) => timerOnRoutes(members.map(({ na
 	const site = sites.find(({ member }) => member === name);
 	if (site?.metricsUrl === undefined)
 		return undefined;
-	const [url, connected] = [new URL(site.metricsUrl), (0,loopback/* connectedAhead */.hw)(site, 1)];
-	return {
-		url: site.metricsUrl,
-		isClientPort: (0,member/* portOf */.HM)(url) === (0,member/* portOf */.HM)(clientUrl),
-		connect: () => connected.openTcp((0,member/* bareHost */.n0)(url.hostname), (0,member/* portOf */.HM)(url), OPEN_MS),
-	};
+	const url = site.metricsUrl;
+	return { url, isClientPort: (0,member/* portOf */.HM)(url) === (0,member/* portOf */.HM)(clientUrl), connect: (0,loopback/* preconnect */.kZ)(site, OPEN_MS) };
 }));
 const readTimerAtEndpoints = ({ inputs }) => timerOnRoutes(inputs.desired.endpoints.map((url) => ({
 	url,
 	isClientPort: true,
 	connect: () => (0,endpoint_connection/* connectToEndpoint */.F)(url, (0,client_tls/* endpointTls */.B6)(inputs)),
 })));
-const earlyReadTimer = (desired, sites, { cluster }) => {
-	const statuses = desired.members.map(({ name }) => cluster?.statuses?.find(({ member }) => member === name));
-	if (desired.operation !== 'deploy' || statuses.includes(undefined))
-		return undefined;
-	const timer = readTimerOverSsh(desired, sites);
-	return () => timer(statuses);
-};
 
 
 /***/ }),
@@ -35597,7 +35567,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(18), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -35610,7 +35580,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into files of their own, which neither a health check nor a deploy with
 // nothing to change loads. The deploy loop calls this loader, so it cannot share a file with the loop's own.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(18), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22550));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22550));
 
 
 /***/ }),
@@ -36156,7 +36126,7 @@ const withLostQuorumAdvice = async (run, sites, judge) => {
 		// The advice needs the members' data, which is not read at found places.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(18), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -42224,4 +42194,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');

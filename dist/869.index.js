@@ -838,8 +838,6 @@ __webpack_require__.d(__webpack_exports__, {
 var etcdctl = __webpack_require__(50322);
 // EXTERNAL MODULE: ./src/observe/data.ts
 var data = __webpack_require__(61506);
-// EXTERNAL MODULE: ./src/observe/loopback.ts
-var loopback = __webpack_require__(34567);
 // EXTERNAL MODULE: ./src/plan/plan-kind.ts
 var plan_kind = __webpack_require__(93095);
 // EXTERNAL MODULE: ./src/plan/stage.ts
@@ -862,6 +860,8 @@ var flags = __webpack_require__(25813);
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/observe/links.ts
 var links = __webpack_require__(43405);
+// EXTERNAL MODULE: ./src/observe/loopback.ts
+var loopback = __webpack_require__(34567);
 // EXTERNAL MODULE: ./src/time/format.ts
 var format = __webpack_require__(56622);
 // EXTERNAL MODULE: ./src/time/poll.ts
@@ -1010,7 +1010,6 @@ const requireSettingsInForce = ({ ci, progress }, effects) => {
 
 
 
-
 const rollComparison = ({ progress, inputs }, { stages }) => {
 	const last = progress.phases?.at(-1);
 	return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
@@ -1020,7 +1019,7 @@ const rollComparison = ({ progress, inputs }, { stages }) => {
 		: undefined;
 };
 const changesTlsFiles = ({ stages }) => (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,stage/* replacesCa */.AD)(stages);
-const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
+const finalChecks = (run, { plan, observed, sites: all }) => {
 	const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
 	const sites = all.filter(isMember);
 	// These are slow and independent of the verdict, so they are read while the data is compared.
@@ -1028,38 +1027,27 @@ const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
 	let certificates;
 	let effects;
 	const verify = async () => {
-		// Each member's metrics are asked for its peers and, before 3.6, for its quota.
-		const connected = (0,plan_kind/* touchesMembers */.Zt)(plan) ? sites.map((site) => (0,loopback/* connectedAhead */.hw)(site, 2)) : sites;
 		const startOtherReads = ({ endpoints }) => {
 			// A plan with nothing before its verdict may end a run whose earlier steps have started members.
 			if ((0,plan_kind/* touchesMembers */.Zt)(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-				effects = checkSettingsInForce(run, { plan, observed, sites: connected }, endpoints);
+				effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints);
 			if (plan.stages.length === 0)
 				return;
-			replies = readPeerLinks(endpoints, connected);
+			replies = readPeerLinks(endpoints, sites);
 			if (!changesTlsFiles(plan))
 				return;
 			certificates = (0,expiry/* readMemberPems */.Oq)(sites);
 			// `close` gets the error. If the verdict fails, nothing awaits this promise.
 			certificates.catch(() => undefined);
 		};
-		const early = plan.stages.length === 0 ? await readAhead?.take() : undefined;
 		const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
-			...(plan.stages.length === 0
-				? { first: early?.probe, compared: (0,data/* observedComparison */.KQ)(observed) }
-				: { compared: rollComparison(run, plan) }),
+			compared: plan.stages.length === 0 ? (0,data/* observedComparison */.KQ)(observed) : rollComparison(run, plan),
 			details: async ({ verdict }) => {
 				startOtherReads(verdict);
 				return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
 			},
 		});
-		const openTimer = () => (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites);
-		await (0,check/* gateOnHealth */.zf)(run, {
-			...collector,
-			earlyReads: early?.latencies,
-			// After early reads, a second set of connections is needed only if the first probe fails.
-			timeReads: early?.latencies ? (...args) => openTimer()(...args) : openTimer(),
-		});
+		await (0,check/* gateOnHealth */.zf)(run, { ...collector, timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites) });
 		// If no member was started or got a new certificate, the plan has already warned about missing links.
 		if ((0,plan_kind/* touchesMembers */.Zt)(plan))
 			await requirePeerLinks(run, sites, replies);
@@ -1097,7 +1085,7 @@ const finalChecks = (run, { plan, observed, sites: all, readAhead }) => {
 /* harmony import */ var _plan_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(68763);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(56622);
 /* harmony import */ var _ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(67443);
-/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(14634);
+/* harmony import */ var _locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(38470);
 /* harmony import */ var _locate_sites_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(33680);
 /* harmony import */ var _run_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(19240);
 /* harmony import */ var _sessions_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(62853);
@@ -1124,7 +1112,7 @@ const withCluster = (asked, work) => {
 		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(asked, sessions);
 		const observeCluster = () => asked.part(TITLE, async () => {
 			const { desired, ...found } = await find();
-			const { sites, readAhead } = found;
+			const { sites } = found;
 			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
 			logHosts(asked, observed);
 			logCluster(asked, observed);
@@ -1133,7 +1121,6 @@ const withCluster = (asked, work) => {
 				sites,
 				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
 				observed,
-				readAhead,
 			};
 		});
 		const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
@@ -1234,4 +1221,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -60,10 +60,11 @@ const leaveSlowSyncs = async (lab: Lab): Promise<void> => {
   await write(20)
 }
 
-const HEALTH_LIMITS = { trips: 10, commands: 12, etcdctls: 10, kilobytes: 3950 }
+/** Each host lists its snapshots, reads its journal and its process, and runs the probe and the hash. */
+const HEALTH_LIMITS = { trips: 10, commands: 15, etcdctls: 10, kilobytes: 3950 }
 
 test.each<[string, string, typeof HEALTH_LIMITS, prepare?: typeof leaveSlowSyncs]>([
-  ['a deploy with nothing to change', 'deploy', { trips: 12, commands: 12, etcdctls: 12, kilobytes: 4950 }],
+  ['a deploy with nothing to change', 'deploy', { trips: 13, commands: 12, etcdctls: 16, kilobytes: 4950 }],
   ['health', 'health', HEALTH_LIMITS],
   ['health on a member with earlier slow syncs', 'health', HEALTH_LIMITS, leaveSlowSyncs],
 ])(
@@ -81,11 +82,13 @@ test.each<[string, string, typeof HEALTH_LIMITS, prepare?: typeof leaveSlowSyncs
     const { commands, etcdctls, kilobytes } = runs[0]!
     const trips = Math.min(...runs.map((one) => one.trips))
     const counts = { trips, commands: commands.length, etcdctls, kilobytes }
+    // A check that meets trouble repeats its reads, which only the list of commands shows.
+    const ran = commands.map((line) => line.replace(/ with .*?( \S+ \S+: exit)/, ' …$1')).join('\n')
     for (const [what, limit] of Object.entries(limits)) {
       const found = counts[what as keyof typeof counts]
       // Half the limit would mean that the log has changed, and this test no longer sees the work.
       expect.soft(found, what).toBeGreaterThan(limit / 2)
-      expect.soft(found, what).toBeLessThanOrEqual(limit)
+      expect.soft(found, `${what}, after:\n${ran}\n`).toBeLessThanOrEqual(limit)
     }
   },
 )

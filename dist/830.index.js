@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 18;
-exports.ids = [18];
+exports.id = 830;
+exports.ids = [830];
 exports.modules = {
 
 /***/ 1907:
@@ -531,16 +531,6 @@ const memberCommands = ({ clientUrl }) => {
 	const access = { endpoint: clientUrl, commandTimeoutMs: COMMAND_TIMEOUT_MS };
 	return [(0,etcdctl/* memberList */.JD)(access), ask/* STATUS */.XQ.command(access)];
 };
-const RECENT_MS = 2000;
-const keepRecentReads = (hosts, now = () => performance.now()) => {
-	const keyOf = (argv) => argv.filter((word) => !word.includes('-timeout=')).join(' ');
-	const kept = new Map(hosts.flatMap(({ member, results }) => memberCommands(member).map(({ argv }, index) => [keyOf(argv), results[index]])));
-	const until = now() + RECENT_MS;
-	return (argv) => {
-		const result = kept.get(keyOf(argv));
-		return result?.code === 0 && now() < until ? result : undefined;
-	};
-};
 const resultsAfterElection = async (seen) => {
 	const timeoutMs = 2 * (0,etcdctl/* electionTimeoutMs */.zJ)(seen.host) - COMMAND_TIMEOUT_MS;
 	if (timeoutMs <= 0 || !isWithoutLeader(seen.results))
@@ -981,7 +971,6 @@ const observeFirstPass = async (desired, sites, adopted = []) => {
 	const seen = observeCluster(hosts);
 	return {
 		observed: { hosts: hosts.map(({ host }) => host), cluster: seen.cluster, links: [] },
-		recentReads: keepRecentReads(hosts),
 		complete: () => completeObservation(desired, hosts, seen),
 	};
 };
@@ -14962,7 +14951,7 @@ const withV2KeyChecks = (step, observed) => {
 
 /***/ }),
 
-/***/ 14634:
+/***/ 38470:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -14991,45 +14980,6 @@ var old_unit = __webpack_require__(28903);
 var present_members = __webpack_require__(78332);
 // EXTERNAL MODULE: ./src/plan/unset-inputs/kept-inputs.ts + 2 modules
 var kept_inputs = __webpack_require__(35171);
-// EXTERNAL MODULE: external "node:timers/promises"
-var promises_ = __webpack_require__(58500);
-// EXTERNAL MODULE: ./src/observe/health/probe.ts
-var health_probe = __webpack_require__(34737);
-// EXTERNAL MODULE: ./src/run/health/client-collector.ts
-var client_collector = __webpack_require__(19699);
-// EXTERNAL MODULE: ./src/run/health/read-latency.ts + 1 modules
-var read_latency = __webpack_require__(39847);
-;// CONCATENATED MODULE: ./src/run/read-ahead.ts
-
-
-
-
-const openReadAhead = (desired, sites, firstPass) => {
-	if (desired.operation !== 'deploy')
-		return undefined;
-	const timeReads = (0,read_latency/* earlyReadTimer */.pU)(desired, sites, firstPass.observed);
-	let probe;
-	return {
-		start: async (run, observed) => {
-			if (!allServeRelease(desired, observed))
-				return;
-			probe = (0,health_probe/* withReadsAhead */.Xi)((0,client_collector/* probeFromHosts */.G)(run, sites), firstPass.recentReads);
-			// Planning blocks the event loop, so the commands must be sent first.
-			await (0,promises_.setImmediate)();
-		},
-		take: async () => {
-			const latencies = timeReads?.();
-			if (latencies)
-				await (0,read_latency/* giveHeadStart */.YC)(latencies);
-			return { probe, latencies };
-		},
-	};
-};
-const allServeRelease = ({ members, release }, { cluster, hosts }) => {
-	const serving = cluster?.statuses?.filter(({ version }) => ['', version].includes(release.version)) ?? [];
-	return [serving, hosts, cluster?.members].every((list) => list?.length === members.length);
-};
-
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
 // EXTERNAL MODULE: ./src/cluster/member.ts
@@ -15055,7 +15005,6 @@ var search = __webpack_require__(47434);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var locate_sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/locate/adopted.ts
-
 
 
 
@@ -15106,8 +15055,7 @@ const observeAdopted = async (run, sessions, given) => {
 	const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
 	const { firstPass, ...located } = joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await firstPassAs(listed);
 	(0,search/* requireToolkits */.Lo)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
-	const readAhead = openReadAhead(located.desired, located.sites, firstPass);
-	return withPathFacts({ ...located, observed: await firstPass.complete(), readAhead });
+	return withPathFacts({ ...located, observed: await firstPass.complete() });
 };
 const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
 	.map(({ name }) => name)
@@ -15190,7 +15138,6 @@ var units = __webpack_require__(58111);
 
 
 
-
 const newMemberFinder = (run, sessions) => {
 	let asked = run.inputs.desired;
 	let last;
@@ -15216,9 +15163,7 @@ const newMemberFinder = (run, sessions) => {
 			return found;
 		search = undefined;
 		asked = (0,kept_inputs/* withSettledInputs */.no)(asked, last);
-		const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired);
-		const readAhead = openReadAhead(desired, sites, firstPass);
-		return { desired, sites, observed: await firstPass.complete(), readAhead };
+		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
 const MAX_PASSES = 4;
@@ -15291,4 +15236,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '713faca1389f5c8c2418a98e8f7b21b375a9b31e3916ed0a65b08de6dba818c2') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'b9bee4337ca41c06d798db7640696b212be558222aac9b90591acc44952116b5') throw new Error('etcd-deploy was updated during this run; run it again');
