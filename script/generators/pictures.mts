@@ -11,9 +11,20 @@ const TO = RECOMMENDED
 /** The width of a README on GitHub, in pixels. */
 const README_WIDTH = 830
 const HOSTS = [1, 2, 3]
-const TLS = '/etc/kubernetes/ssl'
-const ETCDCTL = `/opt/kube/bin/etcdctl --cacert=${TLS}/ca.pem --cert=${TLS}/etcd.pem --key=${TLS}/etcd-key.pem`
+/** The settings that `init` writes, as the README shows them. */
+const QUICK_START = {
+  'bin-dir': '/usr/local/bin',
+  'ca-dir': '/etc/etcd/pki',
+  'certificate-subject': 'CN=etcd',
+}
+const TLS = QUICK_START['ca-dir']
+const ETCDCTL = `${QUICK_START['bin-dir']}/etcdctl --cacert=${TLS}/ca.pem --cert=${TLS}/etcd.pem --key=${TLS}/etcd-key.pem`
 const FOLDER = join(import.meta.dirname, '../../docs/pictures')
+
+const inputsFor = async (lab: Lab, version: string): Promise<Record<string, string>> => ({
+  ...(await lab.inputs(HOSTS, version)),
+  ...QUICK_START,
+})
 
 /** Draws the summary page of a run in both themes. Throws if the run did not end with `exitCode`. */
 const draw = async (name: string, result: RunResult, exitCode: 0 | 1, width?: number): Promise<void> => {
@@ -32,7 +43,7 @@ const inputsWithPortTaken = async (lab: Lab): Promise<Record<string, string>> =>
     (host) => `etcd-${lab.hosts[host - 1]?.address}) ${command} occupy ${host} 2379 127.0.0.1 ;;`,
   )
   return {
-    ...(await lab.inputs(HOSTS, TO)),
+    ...(await inputsFor(lab, TO)),
     'local-http-listener': 'true',
     'before-member': `echo >>turns; [ $(wc -l <turns) != 2 ] || case $ETCD_DEPLOY_MEMBER in ${cases.join(' ')} esac`,
   }
@@ -45,7 +56,7 @@ const main = async (): Promise<void> => {
   await mkdir(FOLDER, { recursive: true })
   const lab = await labUp(process.env['PICTURES_LAB'] ?? 'pictures', 3, [FROM, TO])
   await lab.command('reset', 'all')
-  const deployed = await run(await lab.inputs(HOSTS, FROM))
+  const deployed = await run(await inputsFor(lab, FROM))
   if (deployed.exitCode !== 0) throw new Error(deployed.log)
   // The snapshot of an empty cluster has revision 0, which looks like a bug.
   await lab.on(
@@ -53,7 +64,7 @@ const main = async (): Promise<void> => {
     `for key in $(seq 40); do ${ETCDCTL} --endpoints=https://${lab.hosts[0]?.address}:2379 put /app/$key value; done`,
   )
 
-  const good = { ...(await lab.inputs(HOSTS, TO)), 'max-write-gap': '5s' }
+  const good = { ...(await inputsFor(lab, TO)), 'max-write-gap': '5s' }
   await draw('plan', await run({ ...good, operation: 'plan' }), 0)
   const rolled = await run(good)
   await draw('roll', rolled, 0)
