@@ -9,6 +9,29 @@ interface GrpcRequest {
   readonly token?: string
 }
 
+/** A flag for compression, and the length of the message. */
+const PREFIX_BYTES = 5
+
+/** Returns a function that takes the pieces of a stream, and passes each complete message to `take`. */
+export const messageSplitter = (take: (message: Buffer) => void): ((piece: Buffer) => void) => {
+  let pieces: Buffer[] = []
+  let missing = PREFIX_BYTES
+  return (piece) => {
+    pieces.push(piece)
+    missing -= piece.length
+    // Joining the pieces each time would take seconds for a response of some megabytes.
+    if (missing > 0) return
+    let rest = Buffer.concat(pieces)
+    const frameLength = (): number => PREFIX_BYTES + (rest.length < PREFIX_BYTES ? 0 : rest.readUInt32BE(1))
+    while (rest.length >= frameLength()) {
+      take(rest.subarray(PREFIX_BYTES, frameLength()))
+      rest = rest.subarray(frameLength())
+    }
+    pieces = [rest]
+    missing = frameLength() - rest.length
+  }
+}
+
 /** Sends one request, and passes each response to `take` until the call ends. Throws if the call fails. */
 export const grpcStream = (
   session: ClientHttp2Session,
@@ -27,23 +50,15 @@ export const grpcStream = (
       { signal: AbortSignal.timeout(ms) },
     )
     let status: Readonly<Record<string, unknown>> = {}
-    let received = Buffer.alloc(0)
     // An error status arrives in the response headers, and a success status in the trailers.
     for (const event of ['response', 'trailers']) call.on(event, (found: typeof status) => (status = found))
-    call.on('data', (piece: Buffer) => {
-      received = Buffer.concat([received, piece])
-      while (received.length >= 5 && received.length >= 5 + received.readUInt32BE(1)) {
-        const end = 5 + received.readUInt32BE(1)
-        take(received.subarray(5, end))
-        received = received.subarray(end)
-      }
-    })
+    call.on('data', messageSplitter(take))
     call.on('error', reject).on('close', () => {
       const why = (status['grpc-message'] as string | undefined) ?? 'the connection was closed'
       if (status['grpc-status'] === '0') resolve()
       else reject(new Error(`${method}: ${why}`))
     })
-    const head = Buffer.alloc(5)
+    const head = Buffer.alloc(PREFIX_BYTES)
     head.writeUInt32BE(body.length, 1)
     const frame = Buffer.concat([head, body])
     if (method.startsWith('Watch/')) call.write(frame)
