@@ -3,9 +3,9 @@ import type { Layout } from '../../src/cluster/desired.js'
 import { rollStateDir, ROOTS } from '../../src/host/roll.js'
 import type { HostSession } from '../../src/ssh/port.js'
 
-const SCRIPT = shellScript(`state=$1
+const SCRIPT = shellScript(`state_dir=$1
 . lib/member-change.sh
-if unconfirmed && [ "$(outcome)" != reverting ]; then echo unconfirmed; else outcome; fi
+if has_unconfirmed_change && [ "$(read_outcome)" != reverting ]; then echo unconfirmed; else read_outcome; fi
 `)
 
 /**

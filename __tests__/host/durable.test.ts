@@ -43,9 +43,9 @@ describe.each(SHELLS)('crash-safe file changes under $name', ({ argv }) => {
     ['durable_remove -r a', ['rm a', 'sync ./']],
     ['durable_mkdir a/x/y', ['mkdir a/x/y', 'sync a/x/y/ a/x/ a/']],
     ['durable_rmdir a; durable_rmdir "./b c"', ['sync ./']],
-    ['flush_data .//a', ['sync .//a/one .//a/two .//a/']],
+    ['sync_data_dir .//a', ['sync .//a/one .//a/two .//a/']],
     // Without a path, sync would sync every file system.
-    ['flush missing && durable_remove missing && durable_rename && durable_mkdir a', []],
+    ['sync_paths missing && durable_remove missing && durable_rename && durable_mkdir a', []],
   ])('data is synced to disk in the right order for: %s', async (line, calls) => {
     const { code, stdout } = await run(line)
     expect([code, stdout.split('\n').filter(Boolean)]).toEqual([0, calls])
@@ -60,7 +60,7 @@ describe.each(SHELLS)('crash-safe file changes under $name', ({ argv }) => {
 
   it('GNU sync is preferred, which Ubuntu installs next to the uutils version', async () => {
     writeFileSync(`${root}/bin/gnusync`, '#!/bin/sh\necho gnusync "$@"\n', { mode: 0o755 })
-    const { stdout } = await run('flush a/one && flush_data "./b c"')
+    const { stdout } = await run('sync_paths a/one && sync_data_dir "./b c"')
     expect(stdout).toBe('gnusync -- a/one\ngnusync -- ./b c/\n')
   })
 

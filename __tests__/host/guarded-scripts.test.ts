@@ -16,7 +16,7 @@ describe('host scripts that modify files by path', () => {
 
   test.each(scripts)('$script checks the path first, or runs as the service user', ({ text }) => {
     expect(text).toMatch(
-      /\bguard "|\bguard_all "|\btake_lock\b|\b(?:approach|enter) "|\bpin "|\bown_state "|^\. lib\/restore\.sh$|^\$as sh -/m,
+      /\brequire_private(?:_parents)? "|\block_state_dir\b|\benter_(?:private|private_parent|parent_no_symlinks) "|\bmake_state_dir "|^\. lib\/restore\.sh$|^\$run_as sh -/m,
     )
   })
 })

@@ -32,7 +32,7 @@ describe.skipIf(!canMount).each(SHELLS)('the service user under $name', ({ argv 
       .map((line) => line.split(':'))
       .find(([first]) => first === name)
   const observed = async () => {
-    const script = shellScript(`user=etcd\nsay() { echo "$2,$3,$4"; }\n. facts/account.sh`)
+    const script = shellScript(`user=etcd\nprint_row() { echo "$2,$3,$4"; }\n. facts/account.sh`)
     const { stdout } = await session().run({ label: 'read the account', script, timeoutMs: 30_000 })
     return parseAccount(stdout.trim().split(','))
   }

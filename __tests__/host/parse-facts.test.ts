@@ -28,7 +28,7 @@ describe.each(SHELLS)("reading the service's environment under $name", ({ argv }
   const read = async (pid = 0, service = 'etcd'): Promise<EnvironmentFact> => {
     const { stdout, stderr } = await session.run({
       label: 'environment',
-      script: shellScript('service=$1 units=$2 pid=$3 unit=$2/$1.service\n. facts/environment.sh'),
+      script: shellScript('service=$1 unit_dir=$2 pid=$3 unit=$2/$1.service\n. facts/environment.sh'),
       args: [service, folder, String(pid)],
       timeoutMs: 30_000,
     })

@@ -26,11 +26,11 @@ const SCRIPT = shellScript(`set -e
 . lib/path-checks.sh
 ended=0
 "$1" "$2" || ended=$?
-printf '%s %s %s' "$ended" "$PWD" "$([ "$ended" -eq 29 ] && echo "$exposed $openness" || echo "\${last-}")"
+printf '%s %s %s' "$ended" "$PWD" "$([ "$ended" -eq 29 ] && echo "$unsafe_dir $unsafe_permissions" || echo "\${base_name-}")"
 `)
 
 describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
-  const go = async (how: 'approach' | 'enter', path: string): Promise<string> => {
+  const go = async (how: 'enter_private_parent' | 'enter_private', path: string): Promise<string> => {
     const { stdout, stderr } = await localSession(argv).run({
       label: how,
       script: SCRIPT,
@@ -46,8 +46,10 @@ describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
     make('theirs', 0o755, SOMEBODY)
     symlinkSync(at('a'), at('link'))
     const { stdout } = await localSession(argv).run({
-      label: 'ahead',
-      script: shellScript(`set -e\n. lib/path-checks.sh\nahead "$@"\nprintf '%s\\n' "$private_ways"`),
+      label: 'cache private directories',
+      script: shellScript(
+        `set -e\n. lib/path-checks.sh\ncache_private_dirs "$@"\nprintf '%s\\n' "$private_dirs"`,
+      ),
       args: [
         at('a/b'),
         at('blank '),
@@ -72,14 +74,14 @@ describe.each(SHELLS)('the path safety check under $name', ({ argv }) => {
     async () => {
       for (const name of ['a', 'b']) make(name)
       const { stdout } = await localSession(argv).run({
-        label: 'ahead',
+        label: 'cache private directories',
         // Simulates a world-writable / with safe directories below it.
         script: shellScript(`set -e
 stat() { command stat "$@" | sed 's,^\\(0 d[^ ]* \\)[0-9]* //$,\\1777 //,; s,^0 755$,0 777,'; }
 . lib/path-checks.sh
 cd /
-ahead "$@"
-private && echo private || echo exposed $exposed`),
+cache_private_dirs "$@"
+check_cwd_private && echo private || echo exposed $unsafe_dir`),
         args: [at('a'), at('b')],
         timeoutMs: 20_000,
       })
@@ -89,11 +91,11 @@ private && echo private || echo exposed $exposed`),
 
   test('changes into a safe directory, or into its parent if asked to', async () => {
     make('a/b')
-    expect(await go('enter', at('a/b'))).toBe('0 ~/a/b b')
-    expect(await go('approach', at('a/b'))).toBe('0 ~/a b')
-    expect(await go('approach', at('a/b/'))).toBe('0 ~/a b')
-    expect(await go('approach', at('a/b/new'))).toBe('0 ~/a/b new')
-    expect(await go('enter', '/')).toBe('0 / .')
+    expect(await go('enter_private', at('a/b'))).toBe('0 ~/a/b b')
+    expect(await go('enter_private_parent', at('a/b'))).toBe('0 ~/a b')
+    expect(await go('enter_private_parent', at('a/b/'))).toBe('0 ~/a b')
+    expect(await go('enter_private_parent', at('a/b/new'))).toBe('0 ~/a/b new')
+    expect(await go('enter_private', '/')).toBe('0 / .')
   })
 
   test.each([
@@ -104,15 +106,15 @@ private && echo private || echo exposed $exposed`),
     make('a/b')
     symlinkSync('./b/', at('a/again'))
     symlinkSync(target, at('a/link'))
-    expect(await go('enter', at('a/link'))).toBe('0 ~/a/b b')
-    expect(await go('approach', at('a/link'))).toBe('0 ~/a b')
-    expect(await go('approach', at('a/link/new'))).toBe('0 ~/a/b new')
+    expect(await go('enter_private', at('a/link'))).toBe('0 ~/a/b b')
+    expect(await go('enter_private_parent', at('a/link'))).toBe('0 ~/a b')
+    expect(await go('enter_private_parent', at('a/link/new'))).toBe('0 ~/a/b new')
   })
 
   test('follows an absolute symlink', async () => {
     make('a/b')
     symlinkSync(at('a'), at('link'))
-    expect(await go('enter', at('link/b'))).toBe('0 ~/a/b b')
+    expect(await go('enter_private', at('link/b'))).toBe('0 ~/a/b b')
   })
 
   test.each([
@@ -124,7 +126,7 @@ private && echo private || echo exposed $exposed`),
     writeFileSync(at('file'), '')
     symlinkSync('circle', at('circle'))
     symlinkSync('nothing', at('nowhere'))
-    expect(await go('approach', at(path))).toMatch(/^28 /)
+    expect(await go('enter_private_parent', at(path))).toMatch(/^28 /)
   })
 
   test.each<[string, number]>([
@@ -136,40 +138,40 @@ private && echo private || echo exposed $exposed`),
   ])('rejects a directory that is writable by %s', async (_name, mode) => {
     make('a/b/c')
     make('a', mode)
-    expect(await go('enter', at('a/b/c'))).toMatch(/^29 ~\/a ~\/a d[rwxsStT-]{9}, owner \S+$/)
-    expect(await go('approach', at('a/b'))).toMatch(/^29 ~\/a ~\/a /)
-    expect(await go('enter', at('a'))).toMatch(/^29 ~\/a ~\/a /)
+    expect(await go('enter_private', at('a/b/c'))).toMatch(/^29 ~\/a ~\/a d[rwxsStT-]{9}, owner \S+$/)
+    expect(await go('enter_private_parent', at('a/b'))).toMatch(/^29 ~\/a ~\/a /)
+    expect(await go('enter_private', at('a'))).toMatch(/^29 ~\/a ~\/a /)
     // Who can replace a directory depends on its parent's mode, not on its own.
-    expect(await go('approach', at('a'))).toBe('0 ~ a')
+    expect(await go('enter_private_parent', at('a'))).toBe('0 ~ a')
   })
 
   describe.skipIf(process.getuid?.() !== 0)('with a directory that another user owns', () => {
     it('rejects the directory, however strict its mode is', async () => {
       make('a/b')
       make('a', 0o500, SOMEBODY)
-      expect(await go('enter', at('a/b'))).toMatch(/^29 ~\/a ~\/a dr-x------, owner daemon$/)
+      expect(await go('enter_private', at('a/b'))).toMatch(/^29 ~\/a ~\/a dr-x------, owner daemon$/)
     })
 
     it('rejects the directory before following a symlink in it', async () => {
       make('mine/b')
       make('a', 0o755, SOMEBODY)
       symlinkSync('../mine', at('a/link'))
-      expect(await go('enter', at('a/link/b'))).toMatch(/^29 ~\/a /)
-      expect(await go('approach', at('a/link'))).toMatch(/^29 ~\/a /)
+      expect(await go('enter_private', at('a/link/b'))).toMatch(/^29 ~\/a /)
+      expect(await go('enter_private_parent', at('a/link'))).toMatch(/^29 ~\/a /)
     })
 
     it('rejects the directory behind a symlink that root owns', async () => {
       make('a/b')
       make('a', 0o755, SOMEBODY)
       symlinkSync('a/b', at('link'))
-      expect(await go('enter', at('link'))).toMatch(/^29 ~\/a /)
+      expect(await go('enter_private', at('link'))).toMatch(/^29 ~\/a /)
     })
 
     it('rejects a symlink that passes through the directory and leaves it again', async () => {
       make('mine')
       make('a', 0o755, SOMEBODY)
       symlinkSync('a/../mine', at('link'))
-      expect(await go('enter', at('link'))).toMatch(/^29 ~\/a /)
+      expect(await go('enter_private', at('link'))).toMatch(/^29 ~\/a /)
     })
   })
 })

@@ -82,7 +82,7 @@ describe('host scripts', () => {
   it('let etcd 3.4 run on arm64', () => {
     const starting = scriptsWith(/--version [^|\n]*<\/dev\/null|--listen-client-urls=/)
     expect(starting).toContain('upload-release')
-    expect(scriptsWith(/"\$any_machine"/)).toEqual(expect.arrayContaining(starting))
+    expect(scriptsWith(/"\$allow_arm64"/)).toEqual(expect.arrayContaining(starting))
   })
 })
 

@@ -31,7 +31,7 @@ const CHANGES: readonly Work[] = ['bootstrap', 'restart', 'start', 'install', 'r
 const hasServiceUser = ({ desired }: WorkOnHost): boolean => desired.layout.serviceUser !== 'root'
 
 /**
- * Mirrors the host scripts that fail if `as_user` does (sh/lib/as-user.sh). A layout change needs no check
+ * Mirrors the host scripts that fail if `set_run_as` does (sh/lib/as-user.sh). A layout change needs no check
  * here, because sh/inspect/member-files.sh requires setpriv before anything is planned.
  */
 const runsAsServiceUser = ({ desired: { layout, maxFsyncMs }, host, works }: WorkOnHost): boolean => {

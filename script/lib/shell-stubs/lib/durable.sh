@@ -1,3 +1,3 @@
 # Stands in for src/host/sh/lib/durable.sh, which script/lint checks once by itself. ShellCheck takes twice as long if it
 # reads that library again for each script.
-export actor=
+export user_prefix=

@@ -1,39 +1,42 @@
-# Prints the state of a member's service and directories, as rows with a name and a base64 value. Rows without
-# a name are database pages. Read-only. Arguments: state directory, unit directory, service, data-dir, WAL
-# directory or ''.
+# Prints what `destroy` needs to know about a member, as rows with a name and a base64 value. Read-only.
+# Arguments: state directory, unit directory, service, data-dir, WAL directory or ''.
+# `fenced` means that a drop-in blocks starts, `ours` that files of etcd-deploy remain, `fixed` that a
+# directory cannot be renamed, and `aside` is old data. `note` is the marker file of a destroy or restore, and
+# `log` is the start of the WAL. Rows without a name are database pages.
 
 . lib/destroy.sh
 . lib/database-pages.sh
 . lib/dependents.sh
-row() { printf '%s\t%s\n' "$1" "$(head -c 65536 | base64 -w0)"; }
-say() { printf %s "$2" | row "$1"; }
+print_stdin_row() { printf '%s\t%s\n' "$1" "$(head -c 65536 | base64 -w0)"; }
+print_row() { printf %s "$2" | print_stdin_row "$1"; }
 
-unit=$units/$service.service
-[ -f "$unit" ] || unit=$(property "$service" FragmentPath)
-if [ -f "$unit" ]; then say unit "$unit" && row unit-text <"$unit"; fi
-is_stopped || say active yes
-[ ! -f "$state/previous/moves" ] || say moving yes
-dependents "$service" | while IFS= read -r name; do say dependent "$name"; done
-case $(property "$service" UnitFileState) in enabled*) say enabled yes ;; esac
-[ ! -f "$fence" ] || say fenced yes
-for name in WantedBy UpheldBy; do property "$service" $name | row wanted; done
-for name in $state_files; do [ ! -e "$state/$name" ] || say ours yes; done
-if keeps_drop_in; then say keeps-drop-in yes; elif [ -e "$drops/zz-etcd-deploy.conf" ] || [ -e "$drops/zz-etcd-deploy.yml" ]; then say ours yes; fi
-for file in "$drops"/zzz-etcd-deploy-join.* "$drops/etcd-deploy-restore.conf" "$notes/unfinished"; do
-  [ ! -e "$file" ] || say ours yes
+unit=$unit_dir/$service.service
+[ -f "$unit" ] || unit=$(service_property "$service" FragmentPath)
+if [ -f "$unit" ]; then print_row unit "$unit" && print_stdin_row unit-text <"$unit"; fi
+is_stopped || print_row active yes
+[ ! -f "$state_dir/previous/moves" ] || print_row moving yes
+running_dependents "$service" | while IFS= read -r name; do print_row dependent "$name"; done
+case $(service_property "$service" UnitFileState) in enabled*) print_row enabled yes ;; esac
+[ ! -f "$block_drop_in" ] || print_row fenced yes
+for name in WantedBy UpheldBy; do service_property "$service" $name | print_stdin_row wanted; done
+for name in $state_files; do [ ! -e "$state_dir/$name" ] || print_row ours yes; done
+if keeps_drop_in; then print_row keeps-drop-in yes
+elif [ -e "$drop_in_dir/zz-etcd-deploy.conf" ] || [ -e "$drop_in_dir/zz-etcd-deploy.yml" ]; then print_row ours yes; fi
+for file in "$drop_in_dir"/zzz-etcd-deploy-join.* "$drop_in_dir/etcd-deploy-restore.conf" "$destroyed_dir/unfinished"; do
+  [ ! -e "$file" ] || print_row ours yes
 done
-for file in "$notes/unfinished" "$state/restore"; do [ ! -f "$file" ] || row note <"$file"; done
+for file in "$destroyed_dir/unfinished" "$state_dir/restore"; do [ ! -f "$file" ] || print_stdin_row note <"$file"; done
 # Report an earlier, finished destroy only if the member is still stopped and has no data.
-if [ -f "$notes/member" ] && [ ! -e "$data/member" ] && is_stopped; then row note <"$notes/member"; fi
-for folder in "$data/member" ${log:+"$log"}; do
-  [ ! -e "$folder" ] || say data "$folder"
+if [ -f "$destroyed_dir/member" ] && [ ! -e "$data_dir/member" ] && is_stopped; then print_stdin_row note <"$destroyed_dir/member"; fi
+for directory in "$data_dir/member" ${wal_dir:+"$wal_dir"}; do
+  [ ! -e "$directory" ] || print_row data "$directory"
   # Use the shell's built-in test, because test(1) of uutils reads only the mode bits, even for root.
-  if [ -L "$folder" ] || mountpoint -q -- "$folder" || ! inside "${folder%/*}/" sh -c '[ -w . ]' 2>/dev/null; then say fixed "$folder"; fi
-  for old in "$folder".removed-* "$folder".kept-* "$folder".moved-*; do [ ! -e "$old" ] || say aside "$old"; done
+  if [ -L "$directory" ] || mountpoint -q -- "$directory" || ! run_in_directory "${directory%/*}/" sh -c '[ -w . ]' 2>/dev/null; then print_row fixed "$directory"; fi
+  for old in "$directory".removed-* "$directory".kept-* "$directory".moved-*; do [ ! -e "$old" ] || print_row aside "$old"; done
 done
-for file in "${log:-$data/member/wal}"/*.wal; do :; done
-[ ! -f "$file" ] || head -c 160 -- "$file" | row log
-if [ ! -e "$data/member" ]; then
+for file in "${wal_dir:-$data_dir/member/wal}"/*.wal; do :; done
+[ ! -f "$file" ] || head -c 160 -- "$file" | print_stdin_row log
+if [ ! -e "$data_dir/member" ]; then
   . facts/addresses.sh
 fi
-database_pages "$data/member/snap/db"
+database_pages "$data_dir/member/snap/db"

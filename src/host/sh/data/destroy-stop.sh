@@ -4,20 +4,20 @@
 # marker file that records the destroy.
 
 . lib/destroy.sh
-take_lock
-write() { printf '%s\n' "$2" | durable_write "$notes/$1"; }
+lock_state_dir
+write_marker() { printf '%s\n' "$2" | durable_write "$destroyed_dir/$1"; }
 
-{ durable_mkdir "$notes" && write user "$user" && write unfinished "$1" && write member "$1"; } || exit 23
+{ durable_mkdir "$destroyed_dir" && write_marker user "$user" && write_marker unfinished "$1" && write_marker member "$1"; } || exit 23
 # Cancel any rollback timer, because a rollback would start the member again.
-end_timer "etcd-deploy-revert-$service" "$units"
-[ "$(property "$service" LoadState)" = not-found ] || durable_disable "$service" --no-reload || exit 23
+remove_rollback_timer "etcd-deploy-revert-$service" "$unit_dir"
+[ "$(service_property "$service" LoadState)" = not-found ] || durable_disable "$service" --no-reload || exit 23
 (
   umask 022
-  durable_mkdir "$drops" && printf '%s\n' \
+  durable_mkdir "$drop_in_dir" && printf '%s\n' \
     '# etcd-deploy has destroyed the cluster of this service. This file keeps systemd from starting it, which' \
     '# could form an empty cluster with the old ID. A deploy or restore that starts the service removes it.' \
     '# To start the service manually or with another tool, first run:' \
-    "#   rm $fence && systemctl daemon-reload" \
-    '[Unit]' "AssertPathExists=!$fence" | durable_write "$fence"
+    "#   rm $block_drop_in && systemctl daemon-reload" \
+    '[Unit]' "AssertPathExists=!$block_drop_in" | durable_write "$block_drop_in"
 ) && systemctl daemon-reload || exit 23
 is_stopped || systemctl stop -- "$service.service"

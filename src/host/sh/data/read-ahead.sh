@@ -6,9 +6,9 @@
 . lib/path-checks.sh
 . lib/as-user.sh
 
-approach "$1" && cd -P "./$last" && as_user "$(stat -c %U .)" || exit 21
+enter_private_parent "$1" && cd -P "./$base_name" && set_run_as "$(stat -c %U .)" || exit 21
 kibibytes=$(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' /proc/meminfo)
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
-exec timeout "$2" $as sh -c '
+exec timeout "$2" $run_as sh -c '
   [ -f "$1" ] && [ "$(stat -L -c %s "$1")" -le "$2" ] && exec dd if="$1" of=/dev/null bs=1M
 ' sh member/snap/db $((${kibibytes:-0} * 512))

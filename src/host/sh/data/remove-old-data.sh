@@ -1,13 +1,13 @@
-# Deletes one old data directory, if it still exists. Arguments: state directory, the old data directory.
+# Deletes a data directory that an earlier run renamed and kept. Arguments: state directory, that directory.
 # Exit codes: 21 a restore or a change is unfinished, 22 the path is not an old data directory.
 
 . lib/stored-file.sh
 . lib/durable.sh
 
-state=$1 old=$2 name=${2##*/}
-guard "$state"
-[ ! -e "$state/restore" ] && [ ! -e "$state/previous" ] || exit 21
+state_dir=$1 old_dir=$2 name=${2##*/}
+require_private "$state_dir"
+[ ! -e "$state_dir/restore" ] && [ ! -e "$state_dir/previous" ] || exit 21
 case $name in *.removed-*-*T*Z | *.kept-*-*T*Z | *.moved-*T*Z) ;; *) exit 22 ;; esac
-[ -e "$old" ] || exit 0
-enter_plain "${old%/*}" && [ -d "./$name" ] && [ ! -L "./$name" ] && ! mountpoint -q -- "./$name" || exit 22
+[ -e "$old_dir" ] || exit 0
+enter_no_symlinks "${old_dir%/*}" && [ -d "./$name" ] && [ ! -L "./$name" ] && ! mountpoint -q -- "./$name" || exit 22
 durable_remove -r "./$name" || exit 23

@@ -1,21 +1,21 @@
 # Stops and disables a removed member, renames its data, and prints the new paths. The data stays in its
 # directory, so nothing is copied and a mount point stays in place.
-# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp, and `adopted` for an
-# adopted member, whose WAL files are directly in wal-dir.
+# Arguments: service, data-dir, wal-dir or '', ID of the removed member, timestamp, and `adopted` if another
+# tool installed the member, whose WAL files are then directly in wal-dir.
 
 set -e
-service=$1 data=$2 wal=$3 tail=removed-$4-$5 adopted=${6-}
+service=$1 data_dir=$2 wal_dir=$3 suffix=removed-$4-$5 adopted=${6-}
 . lib/path-checks.sh
 . lib/durable.sh
 . lib/user-owned-paths.sh
 . lib/property.sh
 . lib/dependents.sh
 
-case $(property "$service" LoadState) in
+case $(service_property "$service" LoadState) in
   not-found) ;;
   *)
     # Record the units that depend on etcd, so that they are started again if the host gets a new member.
-    note_dependents "$service"
+    record_dependents "$service"
     durable_disable "$service"
     systemctl stop -- "$service.service"
     # A removed member exits at each start, so with Restart=always its unit may have failed. Clear that state,
@@ -26,23 +26,23 @@ esac
 # Delete the marker files with this member's earlier health and unfinished restart, so that a later member on
 # this host does not inherit them.
 for marker in "/var/lib/etcd-deploy/$service/health-before" "/var/lib/etcd-deploy/$service/turn"; do
-  [ ! -e "$marker" ] || { guard "${marker%/*}" && durable_remove "$marker"; }
+  [ ! -e "$marker" ] || { require_private "${marker%/*}" && durable_remove "$marker"; }
 done
 
-# `aside DIRECTORY NAME` enters the directory and renames NAME without following it, because the service user
-# could have replaced it with a symlink.
-aside() {
-  found=0
-  approach "$1" || found=$?
-  if [ $found -eq 29 ] && [ -n "$adopted" ]; then found=0; pin "$1/." || found=$?; fi
-  [ $found -ne 29 ] || not_private
-  { [ $found -eq 0 ] && [ -d "./$last" ]; } || return 0
-  cd -P "./$last"
+# `rename_with_suffix DIRECTORY NAME` enters the directory and renames NAME without following it, because the
+# service user could have replaced it with a symlink.
+rename_with_suffix() {
+  status=0
+  enter_private_parent "$1" || status=$?
+  if [ $status -eq 29 ] && [ -n "$adopted" ]; then status=0; enter_parent_no_symlinks "$1/." || status=$?; fi
+  [ $status -ne 29 ] || fail_not_private
+  { [ $status -eq 0 ] && [ -d "./$base_name" ]; } || return 0
+  cd -P "./$base_name"
   [ -e "./$2" ] || return 0
-  if [ -e "./$2.$tail" ] || [ -L "./$2.$tail" ]; then echo "$1/$2.$tail already exists" >&2; exit 23; fi
-  durable_rename "./$2" "./$2.$tail"
-  echo "$1/$2.$tail"
+  if [ -e "./$2.$suffix" ] || [ -L "./$2.$suffix" ]; then echo "$1/$2.$suffix already exists" >&2; exit 23; fi
+  durable_rename "./$2" "./$2.$suffix"
+  echo "$1/$2.$suffix"
 }
-aside "$data" member
-[ -z "$wal" ] || [ -n "$adopted" ] || wal=$wal/wal
-[ -z "$wal" ] || aside "${wal%/*}" "${wal##*/}"
+rename_with_suffix "$data_dir" member
+[ -z "$wal_dir" ] || [ -n "$adopted" ] || wal_dir=$wal_dir/wal
+[ -z "$wal_dir" ] || rename_with_suffix "${wal_dir%/*}" "${wal_dir##*/}"

@@ -6,4 +6,4 @@
 
 # The trailing dot ensures that only a directory is opened, whatever the service user has put at that path.
 [ -d "$1/member/snap" ] || { echo "$1/member/snap is not a directory" >&2; exit 1; }
-flush "$1/member/snap/."
+sync_paths "$1/member/snap/."

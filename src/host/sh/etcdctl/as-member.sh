@@ -1,65 +1,66 @@
-# Runs a binary that was discovered from an etcd process, as that process's user and inside its container.
+# Runs a tool of a running etcd, such as its etcdctl, as etcd's user and inside etcd's container, if any.
 # Arguments: etcd's PID, UID, GID, groups and container cgroups (or ''); the paths of CA, certificate and key
 # (or ''); a private directory (or ''); then the program and its arguments.
 #
 # With a directory, the program works in its subdirectory `scratch`. If the directory has a snapshot.db, the
 # program can read it as descriptor 6. Otherwise the snapshot.db that the program writes is moved there.
 
-pid=$1 uid=$2 gid=$3 groups=$4 container=$5 ca=$6 cert=$7 key=$8 folder=$9
+pid=$1 uid=$2 gid=$3 groups=$4 container=$5 ca=$6 cert=$7 key=$8 private_dir=$9
 shift 9
 . lib/member-permissions.sh
 . lib/path-checks.sh
-stop() { echo "Error: $1" >&2; exit 126; }
+fail() { echo "Error: $1" >&2; exit 126; }
 owner=$uid:$gid
 # Close extra file descriptors and leave the working directory, so that the program inherits neither.
 exec 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&-
 cd /
 
 if [ -z "$container" ]; then
-  member_user
+  set_as_member
   # To verify a snapshot, the program runs as the reserved UID 65533, which may lack access to the directory
   # of the binary. In that case, open the binary here and execute it through file descriptor 7.
   # shellcheck disable=SC2086 # word splitting is intended
-  if [ "$uid" = 65533 ] && [ "$pid" = 0 ] && [ -f "$1" ] && ! $drop test -x "$1"; then
+  if [ "$uid" = 65533 ] && [ "$pid" = 0 ] && [ -f "$1" ] && ! $as_member test -x "$1"; then
     exec 7<"$1"
     shift
     set -- /proc/self/fd/7 "$@"
   fi
   # shellcheck disable=SC2086 # word splitting is intended
-  set -- $drop "$@"
+  set -- $as_member "$@"
 else
-  [ "$(base64 -w0 2>/dev/null <"/proc/$pid/cgroup")" = "$container" ] || stop 'the container of etcd has stopped during this run'
+  [ "$(base64 -w0 2>/dev/null <"/proc/$pid/cgroup")" = "$container" ] || fail 'the container of etcd has stopped during this run'
   if [ "$uid" = 0 ]; then
     # The container runs etcd as root, but a program that entered the container as root would keep all of the
     # host's capabilities. So run the program as the reserved UID 65533, which has no account. That UID may be
     # unable to read etcd's TLS files, so pass copies of the CA, certificate and key as file descriptors 3 to
     # 5. The copies are in memory (/run), and are unlinked before anything is written to them.
-    owner=65533:65533 number=3
+    owner=65533:65533 fd=3
     for path in ${ca:+"$ca" "$cert" "$key"}; do
-      { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $number<\"\$copy\"" && rm -- "$copy" &&
-        member_read "$path" >/proc/self/fd/$number && chown 0:65533 /proc/self/fd/$number &&
-        chmod 0440 /proc/self/fd/$number; } || stop "cannot read $path in the container of etcd"
-      number=$((number + 1))
+      { copy=$(mktemp /run/etcd-deploy-XXXXXXXX) && eval "exec $fd<\"\$copy\"" && rm -- "$copy" &&
+        read_as_member "$path" >/proc/self/fd/$fd && chown 0:65533 /proc/self/fd/$fd &&
+        chmod 0440 /proc/self/fd/$fd; } || fail "cannot read $path in the container of etcd"
+      fd=$((fd + 1))
     done
   fi
-  set -- setpriv --no-new-privs -- nsenter --target "$pid" --mount --pid --ipc --uts --net --root "--wd${folder:+=.}" \
+  set -- setpriv --no-new-privs -- nsenter --target "$pid" --mount --pid --ipc --uts --net --root "--wd${private_dir:+=.}" \
     --setuid "${owner%:*}" --setgid "${owner#*:}" -- "$@"
   # Give the program a detached mount as its working directory, so that `..` cannot lead from the container to
   # the host's files.
   # shellcheck disable=SC2016 # the inner shell expands it
-  [ -z "$folder" ] || set -- unshare --mount sh -c \
-    'mount --make-rprivate / && mount -n --bind "$0" "$0" && cd "$0" && umount -n -l "$0" && exec "$@"' "$folder/scratch" "$@"
+  [ -z "$private_dir" ] || set -- unshare --mount sh -c \
+    'mount --make-rprivate / && mount -n --bind "$0" "$0" && cd "$0" && umount -n -l "$0" && exec "$@"' "$private_dir/scratch" "$@"
 fi
-[ -n "$folder" ] || exec "$@"
+[ -n "$private_dir" ] || exec "$@"
 
-guard "$folder"
-file=$folder/snapshot.db
+require_private "$private_dir"
+snapshot=$private_dir/snapshot.db
 # Do not use mkdir -p: it would recreate a private directory that was cleaned up after an interrupted run.
-mkdir -- "$folder/scratch" 2>/dev/null
-{ chown -- "$owner" "$folder/scratch" && cd -- "$folder/scratch"; } || stop "cannot create $folder/scratch"
-[ ! -f "$file" ] || exec "$@" 6<"$file"
+mkdir -- "$private_dir/scratch" 2>/dev/null
+{ chown -- "$owner" "$private_dir/scratch" && cd -- "$private_dir/scratch"; } || fail "cannot create $private_dir/scratch"
+[ ! -f "$snapshot" ] || exec "$@" 6<"$snapshot"
 "$@" || exit
 # Move the snapshot out of etcdctl's reach before checking its type and owner, so that it cannot be replaced
 # after the check.
-mv -T -- snapshot.db "$file" && [ "$(stat -c '%F %h %u' -- "$file")" = "regular file 1 ${owner%:*}" ] || stop 'etcdctl wrote no snapshot'
-chown 0:0 -- "$file" && chmod 0644 -- "$file"
+mv -T -- snapshot.db "$snapshot" && [ "$(stat -c '%F %h %u' -- "$snapshot")" = "regular file 1 ${owner%:*}" ] ||
+  fail 'etcdctl wrote no snapshot'
+chown 0:0 -- "$snapshot" && chmod 0644 -- "$snapshot"

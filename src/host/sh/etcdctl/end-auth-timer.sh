@@ -1,27 +1,26 @@
 # Ends the period in which authentication is enabled but the logins are not yet verified. During that period,
-# a timer waits to disable authentication again.
-# Arguments: state directory, and one of these actions:
+# a timer waits to disable authentication again. Arguments: state directory, and one of these actions:
 # - `confirm` stops the timer. Exit code 21 if the timer has started to disable authentication.
 # - `undo` makes the timer disable authentication now. Exit code 21 if there is no timer, or it fails.
 # - `forget` stops the timer unconditionally.
 
-state=$1
+state_dir=$1
 . lib/unverified-auth.sh
 
 case $2 in
   confirm)
-    take_lock
-    { unproven && [ ! -e "$note/undone" ]; } || exit 21
-    forget
+    lock_state_dir
+    { is_auth_unverified && [ ! -e "$auth_dir/undone" ]; } || exit 21
+    remove_auth_timer
     ;;
   undo)
-    (take_lock; ! unproven || mark_undone) || exit
+    (lock_state_dir; ! is_auth_unverified || request_auth_rollback) || exit
     tries=0
-    while unproven && [ $tries -lt 75 ] && systemctl is-active --quiet -- "$unit.service"; do
+    while is_auth_unverified && [ $tries -lt 75 ] && systemctl is-active --quiet -- "$timer_unit.service"; do
       tries=$((tries + 1))
       sleep 0.2
     done
-    ! unproven || exit 21
+    ! is_auth_unverified || exit 21
     ;;
-  forget) take_lock; forget ;;
+  forget) lock_state_dir; remove_auth_timer ;;
 esac

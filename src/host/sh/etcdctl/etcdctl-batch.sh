@@ -3,6 +3,6 @@
 # Arguments: for each command a timeout in seconds, an argument count, and the arguments.
 
 . lib/etcdctl-batch.sh
-ask_first "$@" || exit 0
+run_first_etcdctl "$@" || exit 0
 shift $((2 + $2))
-ask_all "$@"
+run_all_etcdctl "$@"

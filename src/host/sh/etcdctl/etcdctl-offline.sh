@@ -8,4 +8,4 @@ shift 2
 exec 8<"$database"
 flock -s -n 8 || { echo "a process has $database open" >&2; exit 21; }
 # shellcheck disable=SC2086 # word splitting is intended
-exec $with_environment timeout -k 1 "$seconds" "$@"
+exec $clean_env timeout -k 1 "$seconds" "$@"

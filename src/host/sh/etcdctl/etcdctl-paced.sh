@@ -1,5 +1,5 @@
-# Runs etcdctl like etcdctl.sh, and keeps syncing the file that it writes. Arguments: that file, seconds,
-# then the program and its arguments.
+# Runs etcdctl like etcdctl.sh, and keeps syncing the file that it writes. Arguments: that file, seconds, then
+# the program and its arguments.
 #
 # `snapshot save` syncs only once, at the end (client/v3/snapshot/v3_snapshot.go). With a large database, the
 # syncs of etcd's WAL on that disk then wait behind the whole file. A write error still reaches etcdctl's own
@@ -7,11 +7,11 @@
 
 . lib/durable.sh
 . lib/etcdctl-environment.sh
-growing=$1 seconds=$2
+output_file=$1 seconds=$2
 shift 2
 # `$$` is etcdctl's timeout(1) after the exec.
 while sleep 0.02 && kill -0 $$; do
-  flush "$growing" || break
+  sync_paths "$output_file" || break
 done </dev/null >/dev/null 2>&1 &
 # shellcheck disable=SC2086 # word splitting is intended
-exec $with_environment timeout -k 1 "$seconds" "$@"
+exec $clean_env timeout -k 1 "$seconds" "$@"

@@ -4,4 +4,4 @@
 seconds=$1
 shift
 # shellcheck disable=SC2086 # word splitting is intended
-exec $with_environment timeout -k 1 "$seconds" "$@"
+exec $clean_env timeout -k 1 "$seconds" "$@"

@@ -6,14 +6,14 @@
 # request without a login first, because such members may still answer it.
 
 IFS= read -r password
-user=$1 when=$2
+user=$1 login_mode=$2
 shift 2
-if [ "$when" = if-refused ]; then
+if [ "$login_mode" = if-refused ]; then
   answer=$(
-    { complaint=$("$@" 2>&1 >&3); } 3>&1
+    { error_output=$("$@" 2>&1 >&3); } 3>&1
     status=$?
-    case $complaint in *': user name '* | *': user not found'* | *': permission denied'*) exit 99 ;; esac
-    [ -z "$complaint" ] || printf '%s\n' "$complaint" >&2
+    case $error_output in *': user name '* | *': user not found'* | *': permission denied'*) exit 99 ;; esac
+    [ -z "$error_output" ] || printf '%s\n' "$error_output" >&2
     exit "$status"
   )
   status=$?

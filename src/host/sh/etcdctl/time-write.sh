@@ -1,7 +1,7 @@
 # Times one write of `etcdctl txn --interactive`, without its start, connection set-up and login.
-# Arguments: the request, seconds, then the program and its arguments. A line on stdin is the password.
-# Prints the time before and after the write, in nanoseconds, and exits with the status of etcdctl.
-# Exits with 22 if it cannot create a pipe.
+# Arguments: the request, seconds, then the program and its arguments. A line on stdin is the password. Prints
+# the time before and after the write, in nanoseconds, and exits with the status of etcdctl. Exits with 22 if
+# it cannot create a pipe.
 #
 # etcdctl connects before it prompts for the three parts of a transaction, and sends it at the last empty line
 # (etcdctl/ctlv3/command/txn_command.go).
@@ -21,13 +21,13 @@ printf '\n%s\n\n' "$request" >&3
 
 # Starting date takes as long as a write, so a single date process prints the time for each input line. Ubuntu
 # with uutils installs GNU date as gnudate.
-clock=$(command -v gnudate || echo date)
+date_program=$(command -v gnudate || echo date)
 exec 4>&1
 status=$(
   {
     {
       # shellcheck disable=SC2086 # word splitting is intended
-      $with_environment timeout -k 1 "$seconds" "$@" <&3 3<&- 4>&- 5>&-
+      $clean_env timeout -k 1 "$seconds" "$@" <&3 3<&- 4>&- 5>&-
       echo "$?" >&5
     } | {
       read -r _ && read -r _ && read -r _ || exit
@@ -37,7 +37,7 @@ status=$(
       echo >&3
       read -r _ && echo now
       while read -r _; do :; done
-    } | "$clock" -u -f - +%s%N >&4
+    } | "$date_program" -u -f - +%s%N >&4
   } 5>&1
 )
 exit "$status"

@@ -1,10 +1,11 @@
-# Prints the UID of `$user`, the first user name with that UID (which stat shows as the owner of files), and
-# whether its group exists: `yes`, `no`, or `unfinished` if make-user.sh can add it.
+# Prints `user UID NAME GROUP` if the service user `$user` exists. NAME is the first user with that UID, which
+# stat shows as the owner of files. GROUP is whether the user's group exists: `yes`, `no`, or `unfinished` if
+# it is missing and make-user.sh can add it.
 
 . lib/service-account.sh
 
-if number=$(id -u -- "$user" 2>/dev/null); then
-  named=$(grep -m 1 "^[^:]*:[^:]*:$number:" /etc/passwd) || named=
+if account_uid=$(id -u -- "$user" 2>/dev/null); then
+  passwd_entry=$(grep -m 1 "^[^:]*:[^:]*:$account_uid:" /etc/passwd) || passwd_entry=
   if has_group; then group=yes; elif missing_login_group >/dev/null; then group=unfinished; else group=no; fi
-  say user "$number" "${named%%:*}" "$group"
+  print_row user "$account_uid" "${passwd_entry%%:*}" "$group"
 fi

@@ -1,15 +1,16 @@
-# Looks for reasons why a member is stopped or in a restart loop. Prints `locked PATH USER OWNER` for the
-# first data path that the service user cannot access.
+# Checks whether file permissions explain why a member is stopped or in a restart loop. Prints `locked PATH
+# USER OWNER` for the first data path that the service user cannot access. Part of inspect/facts.sh.
 
-case $slow$end in *"ActiveState=active$end"*) served=yes ;; *) served=no ;; esac
-if [ $served = no ] && [ -f "$unit" ] && [ -d "$data/member" ]; then
-  owner=$(systemctl show -p User -- "$service.service" 2>/dev/null)
-  owner=${owner#User=}
-  set -- "$data" "$data/member" "$data/member/snap" "$data/member/snap/db"
-  for file in "$data"/member/wal "$data"/member/wal/*.wal ${wal:+"$wal" "$wal"/wal "$wal"/wal/*.wal}; do [ ! -e "$file" ] || set -- "$@" "$file"; done
-  if [ -n "$owner" ] && as_user "$owner"; then
+case $unit_status$newline in *"ActiveState=active$newline"*) is_active=yes ;; *) is_active=no ;; esac
+if [ $is_active = no ] && [ -f "$unit" ] && [ -d "$data_dir/member" ]; then
+  service_user=$(systemctl show -p User -- "$service.service" 2>/dev/null)
+  service_user=${service_user#User=}
+  set -- "$data_dir" "$data_dir/member" "$data_dir/member/snap" "$data_dir/member/snap/db"
+  for file in "$data_dir"/member/wal "$data_dir"/member/wal/*.wal ${wal_dir:+"$wal_dir" "$wal_dir"/wal "$wal_dir"/wal/*.wal}; do [ ! -e "$file" ] || set -- "$@" "$file"; done
+  if [ -n "$service_user" ] && set_run_as "$service_user"; then
     # shellcheck disable=SC2016,SC2086 # the shell of that user expands it; word splitting is intended
-    locked=$(cd / && $as sh -c 'for path; do { [ -r "$path" ] && [ -w "$path" ] && { [ ! -d "$path" ] || [ -x "$path" ]; }; } || { echo "$path"; break; }; done' sh "$@" 2>/dev/null)
-    [ -z "$locked" ] || [ ! -e "$locked" ] || say locked "$locked" "$owner" "$(stat -c %U -- "$locked" 2>/dev/null)"
+    inaccessible=$(cd / && $run_as sh -c 'for path; do { [ -r "$path" ] && [ -w "$path" ] && { [ ! -d "$path" ] || [ -x "$path" ]; }; } || { echo "$path"; break; }; done' sh "$@" 2>/dev/null)
+    [ -z "$inaccessible" ] || [ ! -e "$inaccessible" ] ||
+      print_row locked "$inaccessible" "$service_user" "$(stat -c %U -- "$inaccessible" 2>/dev/null)"
   fi
 fi

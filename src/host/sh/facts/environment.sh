@@ -1,87 +1,87 @@
-# Prints the variables that systemd gives `$service`, in the order in which it applies them, and those of the
-# process `$pid`. Lines are `env<TAB>KIND<TAB>FILE<TAB>LINE<TAB>NAMED BY<TAB>TEXT`, with the text as written.
-# `$loaded_drop_ins` may have the drop-ins that systemd reports.
+# Prints the variables that systemd gives `$service`, in the order in which it applies them, and then those of
+# the process `$pid`. lib/environment-rows.sh describes the rows. Values keep their quotes and escapes.
+# `$unit` is the path of the unit file, and `$loaded_drop_ins` may list the drop-ins that systemd reports.
 
 . lib/environment-rows.sh
 . lib/unit-files.sh
 
-env_file() { # PATH LINE NAMED-BY
-  case $1 in -*) env_needed=no ;; *) env_needed=yes ;; esac
+env_print_file() { # PATH LINE SOURCE-UNIT: prints the variables of an EnvironmentFile= setting
+  case $1 in -*) env_is_required=no ;; *) env_is_required=yes ;; esac
   env_path=$(environment_path "$service" "$1")
-  env_there=no env_ifs=$IFS IFS=''
+  env_exists=no env_saved_ifs=$IFS IFS=''
   set +f
-  for env_each in $env_path; do
-    [ -f "$env_each" ] || continue
-    env_there=yes
-    assignments "$env_each" "ETCD_[A-Z0-9_]+|$env_words" | while IFS= read -r env_text; do
-      env_redacted_row file "$env_each" "${env_text%%:*}" "$3" "${env_text#*:}"
+  for env_source in $env_path; do
+    [ -f "$env_source" ] || continue
+    env_exists=yes
+    environment_assignments "$env_source" "ETCD_[A-Z0-9_]+|$env_extra_names" | while IFS= read -r env_text; do
+      env_redacted_row file "$env_source" "${env_text%%:*}" "$3" "${env_text#*:}"
     done
   done
   set -f
-  IFS=$env_ifs
-  [ $env_there = yes ] || [ $env_needed = no ] || env_row missing "$env_path" "$2" "$3" ''
+  IFS=$env_saved_ifs
+  [ $env_exists = yes ] || [ $env_is_required = no ] || env_row missing "$env_path" "$2" "$3" ''
 }
-env_specifier() { ! specifier "$service" "$1" || env_row specifier '' '' '' "$1=$meaning"; } # LETTER
+env_print_specifier() { ! expand_specifier "$service" "$1" || env_row specifier '' '' '' "$1=$expansion"; } # LETTER
 # Matches one quoted string or one unquoted character of a value in a unit file.
-env_unit_word='"([^"\\]|\\.)*"|'"'([^'\\\\]|\\\\.)*'"'|\\.|[^[:space:]"'"'"'\\]'
+env_value_token='"([^"\\]|\\.)*"|'"'([^'\\\\]|\\\\.)*'"'|\\.|[^[:space:]"'"'"'\\]'
 env_is_unfinished() { # KEY VALUE: succeeds if a continued value cannot be read without its next line
   case $1,$2 in
     EnvironmentFile,*) ;;
-    Environment,*[\"\']*) ! printf '%s\n' "${2%\\}" | grep -qE "^($env_unit_word|[[:space:]])*\$" ;;
+    Environment,*[\"\']*) ! printf '%s\n' "${2%\\}" | grep -qE "^($env_value_token|[[:space:]])*\$" ;;
     *) false ;;
   esac
 }
-env_unit() { # PATH
-  env_number=0 env_key='' env_more=no env_begun=''
+env_print_unit() { # PATH: prints the environment settings of a unit file or drop-in
+  env_line_number=0 env_key='' env_continues=no env_pending=''
   # awk prints the indentation on a separate line, so that `read` can trim the line itself. Trimming a long
   # line with a shell pattern takes minutes.
   head -c 65536 "$1" | LC_ALL=C awk '{ sub(/\r$/, ""); match($0, /^[ \t]*/); print substr($0, 1, RLENGTH); print }' |
   while IFS= read -r env_indent && read -r env_line; do
-    env_number=$((env_number + 1))
-    case $env_line in '#'* | ';'*) continue ;; *%*) each_specifier "$env_line" env_specifier ;; esac
-    env_given=$env_begun${env_line:+$env_indent$env_line} env_begun=
-    if [ $env_more = no ]; then
-      env_key=${env_line%%=*} env_given=${env_line#*=}
+    env_line_number=$((env_line_number + 1))
+    case $env_line in '#'* | ';'*) continue ;; *%*) each_specifier "$env_line" env_print_specifier ;; esac
+    env_setting=$env_pending${env_line:+$env_indent$env_line} env_pending=
+    if [ $env_continues = no ]; then
+      env_key=${env_line%%=*} env_setting=${env_line#*=}
       env_key=${env_key%%[!A-Za-z]*}
     fi
-    case $env_line in *\\) env_more=yes ;; *) env_more=no ;; esac
-    if [ $env_more = yes ] && env_is_unfinished "$env_key" "$env_given"; then
-      env_begun="${env_given%\\} "
+    case $env_line in *\\) env_continues=yes ;; *) env_continues=no ;; esac
+    if [ $env_continues = yes ] && env_is_unfinished "$env_key" "$env_setting"; then
+      env_pending="${env_setting%\\} "
       continue
     fi
-    env_first=${env_given#"${env_given%%[![:space:]]*}"}
+    env_trimmed=${env_setting#"${env_setting%%[![:space:]]*}"}
     case $env_key in
       Environment)
-        [ -n "$env_first" ] || env_row reset "$1" "$env_number" '' Environment
-        case $env_given in
+        [ -n "$env_trimmed" ] || env_row reset "$1" "$env_line_number" '' Environment
+        case $env_setting in
           *ETCD_* | *_PROXY* | *_proxy* | *GO*)
-            printf '%s\n' "$env_given" |
-              grep -oE "($env_unit_word)+" |
-              env_all unit "$1" "$env_number" "$1" ;;
+            printf '%s\n' "$env_setting" |
+              grep -oE "($env_value_token)+" |
+              env_print_relevant unit "$1" "$env_line_number" "$1" ;;
         esac ;;
       EnvironmentFile)
-        if [ -n "$env_first" ]; then env_file "$env_first" "$env_number" "$1"
-        else env_row reset "$1" "$env_number" '' EnvironmentFile; fi ;;
+        if [ -n "$env_trimmed" ]; then env_print_file "$env_trimmed" "$env_line_number" "$1"
+        else env_row reset "$1" "$env_line_number" '' EnvironmentFile; fi ;;
       PassEnvironment)
-        for env_passed in $env_first; do
-          tr '\0' '\n' </proc/1/environ | grep "^$env_passed=" | env_all passed "$1" "$env_number" "$1"
+        for env_passed in $env_trimmed; do
+          tr '\0' '\n' </proc/1/environ | grep "^$env_passed=" | env_print_relevant passed "$1" "$env_line_number" "$1"
         done ;;
       UnsetEnvironment)
-        for env_gone in $env_first; do
-          case $env_gone in *=* | *\\) ;; *) env_row unset "$1" "$env_number" '' "$env_gone" ;; esac
+        for env_unset in $env_trimmed; do
+          case $env_unset in *=* | *\\) ;; *) env_row unset "$1" "$env_line_number" '' "$env_unset" ;; esac
         done ;;
-      ExecStart) [ "$1" = "$unit" ] || env_row start "$1" "$env_number" '' "$env_first" ;;
+      ExecStart) [ "$1" = "$unit" ] || env_row start "$1" "$env_line_number" '' "$env_trimmed" ;;
     esac
   done
 }
 set -f
-systemctl show-environment | env_all manager '' '' ''
-[ ! -f "$unit" ] || env_unit "$unit"
+systemctl show-environment | env_print_relevant manager '' '' ''
+[ ! -f "$unit" ] || env_print_unit "$unit"
 set +f
 # shellcheck disable=SC2086 # a list of paths
-drop_ins "$service" ${loaded_drop_ins-} | while IFS= read -r env_each; do
+drop_ins "$service" ${loaded_drop_ins-} | while IFS= read -r env_source; do
   set -f
-  env_unit "$env_each"
+  env_print_unit "$env_source"
   set +f
 done
 . lib/environment-of-process.sh

@@ -1,80 +1,80 @@
-# Prints the member's files, its directories with their file systems, and the member ID and cluster ID in its
-# data.
+# Prints the member's files, its directories with their file systems, and the start of its WAL. Part of
+# inspect/facts.sh, which sets the paths. `abandoned` means that an earlier run left temporary files,
+# `unconfirmed` that a change can still be rolled back, and `moving` that this change moves the data.
 
-# `text LABEL PATH` prints a file in base64, at most 256 KiB: no valid file of these kinds is larger.
-text() {
+# `report_file_content LABEL PATH` prints at most 256 KiB of a file in base64. No valid file is larger.
+report_file_content() {
   [ -f "$2" ] || return 0
   size=${stats#*"$tab$2$tab"} size=${size#*"$tab"} size=${size%%"$tab"*}
   printf 'text\t%s\t' "$1"
   # A file within the size limit is encoded directly, which saves a process.
-  if [ "$size" -le 262144 ] 2>/dev/null; then base64 -w0 -- "$2"; echo; else coded 262144 "$2"; fi
+  if [ "$size" -le 262144 ] 2>/dev/null; then base64 -w0 -- "$2"; echo; else print_base64 262144 "$2"; fi
 }
 
 stats=$(
-  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\t%Y\t%W\n' -- "$unit" "$ca/ca.pem" "$ca/etcd.pem" "$ca/etcd-key.pem" "$marker" \
-    "$data" "$wal" "$bin" "$ca" "$units" "$temp" "$state" "$snapshot" 2>/dev/null
+  stat -L --printf='stat\t%a\t%U\t%F\t%n\t%Z\t%s\t%Y\t%W\n' -- "$unit" "$ca_dir/ca.pem" "$ca_dir/etcd.pem" "$ca_dir/etcd-key.pem" "$bootstrap_marker" \
+    "$data_dir" "$wal_dir" "$bin_dir" "$ca_dir" "$unit_dir" "$temp_dir" "$state_dir" "$snapshot_dir" 2>/dev/null
 )
 printf '%s\n' "$stats"
-text unit "$unit"
-text ca "$ca/ca.pem"
-text certificate "$ca/etcd.pem"
-text marker "$marker"
-for path in "$ca/kubernetes.pem" "$ca/kubelet.pem"; do [ ! -f "$path" ] || say kubernetes "$path"; done
-[ ! -d "${marker%/*}/previous" ] || say unconfirmed yes
+report_file_content unit "$unit"
+report_file_content ca "$ca_dir/ca.pem"
+report_file_content certificate "$ca_dir/etcd.pem"
+report_file_content marker "$bootstrap_marker"
+for path in "$ca_dir/kubernetes.pem" "$ca_dir/kubelet.pem"; do [ ! -f "$path" ] || print_row kubernetes "$path"; done
+[ ! -d "${bootstrap_marker%/*}/previous" ] || print_row unconfirmed yes
 . lib/temporary.sh
-abandoned() { say abandoned yes; }
-each_temporary abandoned
-[ ! -d "$state/previous" ] || { [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || say moving yes
-for path in "$data/member" "$data/member/wal" ${wal:+"$wal" "$wal/wal"}; do [ ! -e "$path" ] || say folder "$path"; done
-[ ! -f "$state/downgrade" ] || say downgrade yes
+report_leftover() { print_row abandoned yes; }
+each_temporary_path report_leftover
+[ ! -d "$state_dir/previous" ] || { [ ! -f "$state_dir/next/moves" ] && [ ! -f "$state_dir/previous/moves" ]; } || print_row moving yes
+for path in "$data_dir/member" "$data_dir/member/wal" ${wal_dir:+"$wal_dir" "$wal_dir/wal"}; do [ ! -e "$path" ] || print_row folder "$path"; done
+[ ! -f "$state_dir/downgrade" ] || print_row downgrade yes
 . facts/history.sh
 
+# Describe each directory, and collect it or its nearest existing parent in "$@" for facts/storage.sh.
 set --
 for label in data wal bin ca unit temp state snapshot; do
   case $label in
-    data) path=$data ;; wal) path=$wal ;; bin) path=$bin ;; ca) path=$ca ;; unit) path=$units ;; temp) path=$temp ;;
-    state) path=$state ;; snapshot) path=$snapshot ;;
+    data) path=$data_dir ;; wal) path=$wal_dir ;; bin) path=$bin_dir ;; ca) path=$ca_dir ;; unit) path=$unit_dir ;; temp) path=$temp_dir ;;
+    state) path=$state_dir ;; snapshot) path=$snapshot_dir ;;
   esac
   [ -n "$path" ] || continue
-  nearest "$path"
-  writable=no empty=yes named=0
-  [ ! -w "$near" ] || writable=yes
+  find_nearest_dir "$path"
+  writable=no empty=yes entry_count=0
+  [ ! -w "$nearest_dir" ] || writable=yes
   for entry in "$path"/* "$path"/.[!.]* "$path"/..?*; do
     { [ -e "$entry" ] || [ -L "$entry" ]; } || continue
-    # When testing whether a directory is empty, ignore lost+found, and the temporary files and old data that
-    # this action left.
+    # Ignore lost+found, and the temporary files and old data that etcd-deploy left.
     case ${entry##*/} in lost+found | *.removed-* | *.moved-* | *.kept-* | *.etcd-deploy-restore | .etcd-deploy-sync) continue ;; esac
-    empty=no named=$((named + 1))
+    empty=no entry_count=$((entry_count + 1))
     case $label in data | wal) ;; *) break ;; esac
-    # Print only file names with safe characters: the service user could choose one that injects an output
-    # row.
-    case ${entry##*/} in *[!A-Za-z0-9._+-]*) ;; *) say entry "$label" "${entry##*/}" ;; esac
-    [ $named -lt 5 ] || break
+    # Print only names with safe characters: the service user could choose one that injects an output row.
+    case ${entry##*/} in *[!A-Za-z0-9._+-]*) ;; *) print_row entry "$label" "${entry##*/}" ;; esac
+    [ $entry_count -lt 5 ] || break
   done
-  say dir "$label" "$writable" "$empty"
-  mount_of "$label" 9<"$near"
-  set -- "$@" "$near"
+  print_row dir "$label" "$writable" "$empty"
+  report_mount_id "$label" 9<"$nearest_dir"
+  set -- "$@" "$nearest_dir"
 done
 . facts/storage.sh
 . lib/unmounted.sh
-unmounted "unmounted$tab" "$data" "$wal"
-unmounted "unmounted-snapshots$tab" "$snapshot"
+print_unmounted "unmounted$tab" "$data_dir" "$wal_dir"
+print_unmounted "unmounted-snapshots$tab" "$snapshot_dir"
 
-# Members that we create keep the WAL in a subdirectory of wal-dir. Adopted members may use wal-dir itself.
-set -- "$data"/member/wal/*.wal
-[ -z "$wal" ] || set -- "$wal"/wal/*.wal "$wal"/*.wal "$@"
-first_log=
+# etcd-deploy keeps the WAL in a subdirectory of wal-dir. Other tools may use wal-dir itself.
+set -- "$data_dir"/member/wal/*.wal
+[ -z "$wal_dir" ] || set -- "$wal_dir"/wal/*.wal "$wal_dir"/*.wal "$@"
+oldest_wal=
 for file; do
   [ -e "$file" ] || continue
-  first_log=$file
-  say data yes
+  oldest_wal=$file
+  print_row data yes
   # Print the start of the WAL, which has the member ID and the cluster ID.
   printf 'log\t'
-  coded 160 "$file"
+  print_base64 160 "$file"
   break
 done
 . facts/deleted.sh
 # Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
-for file in "$data"/member/snap/*-*.snap; do newest=${file##*/}; done
-say snap "$newest"
-raft_snapshot "$data"
+for file in "$data_dir"/member/snap/*-*.snap; do newest=${file##*/}; done
+print_row snap "$newest"
+raft_snapshot "$data_dir"

@@ -1,4 +1,4 @@
-# Prints what earlier runs of this action have left on the host about their operations. Each row begins with
+# Prints what earlier runs of etcd-deploy have left on the host about their operations. Each row begins with
 # one of these keys, and file contents are in base64:
 # - `destroyed MEMBER UNIT`: a service that `destroy` removed, with the saved description of its member and
 #   its saved unit file
@@ -11,20 +11,19 @@
 # - `turn NAME TEXT`: the name and content of a file that exists while a rolling operation (such as an upgrade
 #   or a restart) has begun on a member and has not finished with it
 
-noted() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
-for file in "${state%/*}"/*/destroyed/member; do
+file_as_base64() { [ ! -f "$1" ] || head -c 65536 -- "$1" | base64 -w0; }
+for file in "${state_dir%/*}"/*/destroyed/member; do
   [ -f "$file" ] || continue
-  former=${file%/destroyed/member}
-  say destroyed "$(noted "$file")" "$(noted "$former/destroyed/${former##*/}.service")"
+  destroyed_state_dir=${file%/destroyed/member}
+  print_row destroyed "$(file_as_base64 "$file")" "$(file_as_base64 "$destroyed_state_dir/destroyed/${destroyed_state_dir##*/}.service")"
 done
-[ ! -f "$state/restored" ] || say restored "$(noted "$state/restored")"
-[ ! -f "$state/restore" ] || say restoring "$(noted "$state/restore")"
-[ ! -f "$state/authentication/cluster" ] || say switched "$(noted "$state/authentication/cluster")"
-[ ! -f "$state/users" ] || say users yes
-for file in "$state"/turn "$state"/turn-*; do [ ! -f "$file" ] || say turn "${file##*/}" "$(noted "$file")"; done
-[ ! -e "$data/.etcd-deploy-restore" ] || say newdata yes
-for file in "$data"/member.*Z ${wal:+"$wal".*Z "$wal"/wal.*Z}; do
-  # Skip names with unusual characters: the service user could put a line break in one to inject an output
-  # row.
-  case ${file#"$data/"} in *[!A-Za-z0-9/._-]*) ;; *) [ ! -d "$file" ] || say aside "$file" ;; esac
+[ ! -f "$state_dir/restored" ] || print_row restored "$(file_as_base64 "$state_dir/restored")"
+[ ! -f "$state_dir/restore" ] || print_row restoring "$(file_as_base64 "$state_dir/restore")"
+[ ! -f "$state_dir/authentication/cluster" ] || print_row switched "$(file_as_base64 "$state_dir/authentication/cluster")"
+[ ! -f "$state_dir/users" ] || print_row users yes
+for file in "$state_dir"/turn "$state_dir"/turn-*; do [ ! -f "$file" ] || print_row turn "${file##*/}" "$(file_as_base64 "$file")"; done
+[ ! -e "$data_dir/.etcd-deploy-restore" ] || print_row newdata yes
+for file in "$data_dir"/member.*Z ${wal_dir:+"$wal_dir".*Z "$wal_dir"/wal.*Z}; do
+  # Skip unusual names: the service user could put a line break in one to inject an output row.
+  case ${file#"$data_dir/"} in *[!A-Za-z0-9/._-]*) ;; *) [ ! -d "$file" ] || print_row aside "$file" ;; esac
 done

@@ -3,46 +3,46 @@
 # fallback, /proc/net/tcp, walks all connections, which is the slowest of all facts on a large machine.
 
 . lib/each-line.sh
-socket() { # PORT INODE
+print_if_wanted() { # PORT INODE
   case " $ports " in *" $1 "*) echo "$1/$2" ;; esac
 }
 # Prints `PORT/INODE` for each TCP socket that listens on one of `$ports`.
-listening() {
+listening_sockets() {
   if sockets=$(ss -Htne state listening) && [ -n "$sockets" ]; then
-    printf '%s\n' "$sockets" | while read -r _ _ address _ about; do
-      inode=${about#*ino:}
-      [ "$inode" = "$about" ] || socket "${address##*:}" "${inode%%[!0-9]*}"
+    printf '%s\n' "$sockets" | while read -r _ _ address _ details; do
+      inode=${details#*ino:}
+      [ "$inode" = "$details" ] || print_if_wanted "${address##*:}" "${inode%%[!0-9]*}"
     done
   else
     pattern=
     for port in $ports; do pattern="$pattern${pattern:+|}$(printf %04X "$port")"; done
     grep -hE "^ *[0-9]+: [0-9A-F]+:($pattern) [0-9A-F]+:0000 0A " /proc/net/tcp /proc/net/tcp6 |
-      while read -r _ address _ _ _ _ _ _ _ inode _; do socket "$((0x${address##*:}))" "$inode"; done
+      while read -r _ address _ _ _ _ _ _ _ inode _; do print_if_wanted "$((0x${address##*:}))" "$inode"; done
   fi
 }
-# Takes a line of `ls -l /proc/*/fd`, and fails once it has found the owner of the socket `$other`.
-seek_owner() {
+# Takes a line of `ls -l /proc/*/fd`. At `$other_socket`, sets `$owner_pid` and fails, which ends each_line.
+find_socket_owner() {
   case $1 in
-    /proc/*/fd:) folder=${1#/proc/}; folder=${folder%/fd:} ;;
-    *"socket:[${other#*/}]") owner=$folder; false ;;
+    /proc/*/fd:) listed_pid=${1#/proc/}; listed_pid=${listed_pid%/fd:} ;;
+    *"socket:[${other_socket#*/}]") owner_pid=$listed_pid; false ;;
   esac
 }
-sockets=$(listening 2>/dev/null)
+sockets=$(listening_sockets 2>/dev/null)
 if [ -n "$sockets" ]; then
-  own= others= inodes=
-  [ "$pid" -eq 0 ] || own=$(ls -l "/proc/$pid/fd" 2>/dev/null)
+  etcd_files= other_sockets= inodes=
+  [ "$pid" -eq 0 ] || etcd_files=$(ls -l "/proc/$pid/fd" 2>/dev/null)
   for row in $sockets; do
-    case $own in
-      *"socket:[${row#*/}]"*) say listener "${row%/*}" "$pid" etcd ;;
-      *) inodes="$inodes${inodes:+|}${row#*/}" others="$others $row" ;;
+    case $etcd_files in
+      *"socket:[${row#*/}]"*) print_row listener "${row%/*}" "$pid" etcd ;;
+      *) inodes="$inodes${inodes:+|}${row#*/}" other_sockets="$other_sockets $row" ;;
     esac
   done
   # shellcheck disable=SC2010 # the link targets that ls shows are needed
-  [ -z "$inodes" ] || owners=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -E "^/proc/|socket:\[($inodes)\]")
-  for other in $others; do
-    owner=0 command='' folder=0
-    each_line "$owners" seek_owner
-    [ "$owner" -eq 0 ] || read -r command <"/proc/$owner/comm" || :
-    say listener "${other%/*}" "$owner" "$command"
+  [ -z "$inodes" ] || open_sockets=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -E "^/proc/|socket:\[($inodes)\]")
+  for other_socket in $other_sockets; do
+    owner_pid=0 command='' listed_pid=0
+    each_line "$open_sockets" find_socket_owner
+    [ "$owner_pid" -eq 0 ] || read -r command <"/proc/$owner_pid/comm" || :
+    print_row listener "${other_socket%/*}" "$owner_pid" "$command"
   done
 fi

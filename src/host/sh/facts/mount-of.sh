@@ -1,8 +1,8 @@
-# `mount_of LABEL` prints the mount of the directory on descriptor 9. It asks the kernel, because neither
-# paths nor device numbers reveal a bind mount (proc(5), /proc/PID/fdinfo: mnt_id).
+# `report_mount_id LABEL` prints `mount LABEL ID` for the directory on descriptor 9, and adds the ID to
+# `$mount_ids`. It reads mnt_id (proc(5)), because neither paths nor device numbers reveal a bind mount.
 
-mount_of() {
+report_mount_id() {
   while read -r key id; do
-    [ "$key" != mnt_id: ] || { say mount "$1" "$id" && mounts="$mounts${mounts:+|}$id"; }
+    [ "$key" != mnt_id: ] || { print_row mount "$1" "$id" && mount_ids="$mount_ids${mount_ids:+|}$id"; }
   done </proc/self/fdinfo/9
 } 2>/dev/null

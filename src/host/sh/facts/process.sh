@@ -1,5 +1,6 @@
-# Prints the command line, the binary, any suspension and the start time of the process `$pid`, and which of its
-# files are still as it loaded them.
+# Prints rows on the member's process `$pid`: its command line (`process`), whether it runs the installed
+# binary (`exe same`, or else its digest), whether it is `suspended`, its start time, and which files are
+# unchanged since it loaded them (lib/loaded.sh). Part of inspect/facts.sh.
 
 . lib/suspended.sh
 . lib/loaded.sh
@@ -9,19 +10,18 @@ name=
 case $name in '('*) name= ;; esac
 if [ -n "$name" ] && [ -e "/proc/$pid/exe" ]; then
   printf 'process\t%s\t' "$pid"
-  coded 131072 "/proc/$pid/cmdline"
-  if [ "/proc/$pid/exe" -ef "$bin/etcd" ]; then say exe same; else
+  print_base64 131072 "/proc/$pid/cmdline"
+  if [ "/proc/$pid/exe" -ef "$bin_dir/etcd" ]; then print_row exe same; else
     sum=$(sha256sum <"/proc/$pid/exe")
-    # Compare the running binary with the installed one by hashing both, because the digest of the installed
-    # one may not have been recorded.
-    [ "$sum" != "$(sha256sum 2>/dev/null <"$bin/etcd")" ] || sum=same
-    say exe "${sum%% *}"
+    # Hash the installed binary too, because its digest may not have been recorded.
+    [ "$sum" != "$(sha256sum 2>/dev/null <"$bin_dir/etcd")" ] || sum=same
+    print_row exe "${sum%% *}"
   fi
-  ! suspension_of "$pid" || say suspended "$suspension"
-  shown=$slow
-  shown_property ExecMainStartTimestamp && started_at=$value
+  ! is_suspended "$pid" || print_row suspended "$suspension"
+  properties=$unit_status
+  get_property ExecMainStartTimestamp && start_timestamp=$value
 . lib/process-start-time.sh
-  compared=$(compare_with_record)
-  printf '%s\n' "$compared"
-  ! is_unit_loaded || say unit-loaded yes
+  comparison=$(compare_with_recorded_checksums)
+  printf '%s\n' "$comparison"
+  ! is_unit_loaded || print_row unit-loaded yes
 fi

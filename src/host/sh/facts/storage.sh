@@ -1,5 +1,6 @@
-# Prints the total and free inodes and the free space for each directory in `"$@"`, and then the mountinfo
-# lines of their mounts.
+# Prints `storage INODES FREE-INODES FREE-BLOCKS BLOCK-SIZE` for each directory in "$@", and then the
+# mountinfo line of each mount in `$mount_ids` (facts/mount-of.sh).
 
-stat -f -c '%c %d %a %S' -- "$@" 2>/dev/null | while IFS= read -r line; do say storage "$line"; done
-[ -z "$mounts" ] || grep -E "^($mounts) " /proc/self/mountinfo 2>/dev/null | while IFS= read -r line; do say mountinfo "$line"; done
+stat -f -c '%c %d %a %S' -- "$@" 2>/dev/null | while IFS= read -r line; do print_row storage "$line"; done
+[ -z "$mount_ids" ] || grep -E "^($mount_ids) " /proc/self/mountinfo 2>/dev/null |
+  while IFS= read -r line; do print_row mountinfo "$line"; done

@@ -1,71 +1,71 @@
-# Reads all facts of a host. Read-only. Prints lines `KEY<TAB>VALUE...`, with file contents in
-# base64, and `end` last.
+# Gathers all facts about a member's host. Read-only. Prints rows `KEY<TAB>VALUE...`, with file contents in
+# base64, and `end` last. The files in facts/ describe their own rows, and use the variables set here.
 # Arguments: service, bin-dir, ca-dir, data-dir, wal-dir or '', service user, ports ('2379 2380'), the path of
 # the bootstrap marker file, unit directory, temporary directory, snapshot-dir or '', then etcdctl commands
 # (each a timeout, an argument count and the arguments).
 
-service=$1 bin=$2 ca=$3 data=$4 wal=$5 user=$6 ports=$7 marker=$8 units=$9 temp=${10} snapshot=${11-}
-state=${marker%/*} mounts=
-unit=$units/$service.service
-tab='	' end='
+service=$1 bin_dir=$2 ca_dir=$3 data_dir=$4 wal_dir=$5 user=$6 ports=$7 bootstrap_marker=$8 unit_dir=$9 temp_dir=${10} snapshot_dir=${11-}
+state_dir=${bootstrap_marker%/*} mount_ids=
+unit=$unit_dir/$service.service
+tab='	' newline='
 '
-say() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
+print_row() { printf '%s\t%s\t%s\t%s\n' "$1" "${2-}" "${3-}" "${4-}"; }
 . lib/raft-snapshot.sh
 
-say clock "$(date +%s%N)"
+print_row clock "$(date +%s%N)"
 . lib/each-line.sh
 . lib/path-checks.sh
 . lib/show-service.sh
 . lib/dependents.sh
 
-# `report_exposed LABEL PATH` prints a row if a user other than root can write on the path. etcd owns its data
-# directories, so only their parents are checked.
-report_exposed() {
+# `report_if_unsafe LABEL PATH` prints `exposed` if a user other than root can write on the path, or `nested`
+# if the cause is etcd's own data directory. For `data` and `wal`, only the parents are checked.
+report_if_unsafe() {
   case $2 in '') return 0 ;; esac
-  case $1 in data | wal) approach "$2" ;; *) enter "$2" ;; esac
+  case $1 in data | wal) enter_private_parent "$2" ;; *) enter_private "$2" ;; esac
   [ $? -eq 29 ] || return 0
   key=exposed
-  { [ ! . -ef "$data" ] && [ ! . -ef "$wal" ]; } || key=nested
-  say $key "$1" "$openness" "$exposed"
+  { [ ! . -ef "$data_dir" ] && [ ! . -ef "$wal_dir" ]; } || key=nested
+  print_row $key "$1" "$unsafe_permissions" "$unsafe_dir"
 }
-ahead "$bin" "$ca" "$data" "$wal" "$units" "$state" "$snapshot"
-report_exposed bin "$bin"
-report_exposed ca "$ca"
-report_exposed data "$data"
-report_exposed wal "$wal"
-report_exposed unit "$units"
-report_exposed state "$state"
-report_exposed snapshot "$snapshot"
+cache_private_dirs "$bin_dir" "$ca_dir" "$data_dir" "$wal_dir" "$unit_dir" "$state_dir" "$snapshot_dir"
+report_if_unsafe bin "$bin_dir"
+report_if_unsafe ca "$ca_dir"
+report_if_unsafe data "$data_dir"
+report_if_unsafe wal "$wal_dir"
+report_if_unsafe unit "$unit_dir"
+report_if_unsafe state "$state_dir"
+report_if_unsafe snapshot "$snapshot_dir"
 cd /
 
 . facts/binaries.sh
-read -r init </proc/1/comm && say init "$init"
-say machine "$(uname -m)"
+read -r init </proc/1/comm && print_row init "$init"
+print_row machine "$(uname -m)"
 . facts/account.sh
 . facts/mount-of.sh
 . facts/prerequisites.sh
 
 # Slow commands run in parallel. Their output is collected separately, because long lines could interleave.
-slow=$(
-  for of in $unknown; do binary "$of" & done
-  offers 2>/dev/null &
+unit_status=$(
+  for tool in $unrecorded_binaries; do report_unrecorded_binary "$tool" & done
+  report_prerequisites 2>/dev/null &
   all_dependents "$service" 2>/dev/null &
-  noted_dependents "$service" 2>/dev/null | while IFS= read -r line; do printf 'Noted=%s\n' "$line"; done
-  down_dependents "$service" 2>/dev/null | while read -r line _; do printf 'Down=%s\n' "$line"; done
-  [ ! -s "$state/health-before" ] || printf 'HealthBaseline=%s\n' "$state/health-before"
+  recorded_dependents "$service" 2>/dev/null | while IFS= read -r line; do printf 'Noted=%s\n' "$line"; done
+  failed_dependents "$service" 2>/dev/null | while read -r line _; do printf 'Down=%s\n' "$line"; done
+  [ ! -s "$state_dir/health-before" ] || printf 'HealthBaseline=%s\n' "$state_dir/health-before"
   # If the host does not run systemd, report the service as not found. If systemd runs but `systemctl show`
   # fails, print no LoadState row: the code that parses this output treats the missing row as an error.
   show_service "$service" || [ -d /run/systemd/system ] || echo LoadState=not-found
   wait
 )
 pid=0
-slow_row() {
-  case $1 in binary* | offer*) printf '%s\n' "$1" ;; *) say show "$1" ;; esac
+print_status_line() {
+  case $1 in binary* | offer*) printf '%s\n' "$1" ;; *) print_row show "$1" ;; esac
   case $1 in MainPID=*) pid=${1#MainPID=} ;; esac
 }
-each_line "$slow" slow_row
+each_line "$unit_status" print_status_line
 
-read_member() {
+report_member() {
 . facts/process.sh
 . facts/files.sh
 . lib/as-user.sh
@@ -78,13 +78,13 @@ read_member() {
 } 2>/dev/null
 }
 
-# etcdctl runs here to save a round trip. It takes as long as the other facts, so it runs in parallel.
+# Run the etcdctl commands here to save a round trip, in parallel with the other facts, but only if etcd runs.
 . lib/etcdctl-batch.sh
-case $slow$end in *"ActiveState=active$end"*) ;; *) set -- ;; esac
-if [ $# -le 11 ]; then read_member; else
+case $unit_status$newline in *"ActiveState=active$newline"*) ;; *) set -- ;; esac
+if [ $# -le 11 ]; then report_member; else
   shift 11
-  ask_all "$@" | { read_member </dev/null; cat; } || exit
+  run_all_etcdctl "$@" | { report_member </dev/null; cat; } || exit
 fi
 
-say clock "$(date +%s%N)"
-say end
+print_row clock "$(date +%s%N)"
+print_row end

@@ -1,11 +1,12 @@
-# Prints what the journal shows about a member's recent past. Read-only.
+# Prints what the journal shows about a member's recent past. Read-only. Each read starts at the newest entry
+# and has a fixed limit, so a larger journal costs no more.
 # Arguments: service, for how many seconds an event is recent, then the IDs of systemd's messages to print.
-#
-# Each read starts at the newest entry and has a fixed limit, so a larger journal costs no more.
+# Rows: `since TIME`, `entry TIME BOOT-ID MESSAGE-ID RESULT TEXT`, `read` once all entries were read, `ended
+# BOOT-ID` and `alive BOOT-ID TIME` for an earlier boot, `line TEXT` from etcd's log, and `oldest TIME`.
 
-unit=$1.service since=$(($(date +%s) - $2))
+unit=$1.service window_start=$(($(date +%s) - $2))
 shift 2
-printf 'since\t%s\n' "$since"
+printf 'since\t%s\n' "$window_start"
 matches=''
 for id; do matches="$matches MESSAGE_ID=$id"; done
 
@@ -14,7 +15,7 @@ for id; do matches="$matches MESSAGE_ID=$id"; done
 # shellcheck disable=SC2086 # each match is one word
 entries=$(
   { timeout 4 journalctl --no-pager --quiet --output=export --lines=400 _PID=1 _UID=0 "UNIT=$unit" $matches \
-    + _UID=0 SYSLOG_IDENTIFIER=etcd-deploy 2>/dev/null && printf '\nREAD=\n'; } | awk -F = -v since="$since" '
+    + _UID=0 SYSLOG_IDENTIFIER=etcd-deploy 2>/dev/null && printf '\nREAD=\n'; } | awk -F = -v since="$window_start" '
     $1 == "READ" { print "read" }
     $0 != "" { field[$1] = substr($0, length($1) + 2, 300) }
     $0 == "" && field["_BOOT_ID"] != "" {
@@ -38,7 +39,7 @@ esac
 
 # etcd's lines on leaders and alarms, then the time of the oldest line that was read.
 timeout 4 journalctl --no-pager --quiet --all --reverse --output=short-unix "_SYSTEMD_UNIT=$unit" 2>/dev/null |
-  awk -v since="$since" '
+  awk -v since="$window_start" '
     !/^[0-9]/ { next }
     { oldest = $1 }
     oldest + 0 < since + 0 || ++lines > 10000 { exit }

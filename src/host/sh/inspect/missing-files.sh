@@ -1,6 +1,6 @@
-# Prints which of the given files are missing, and the text of the unit. The unit shows reliably how etcd is
-# configured, whereas any user can fake the command line of a process.
-# Arguments: unit, files.
+# Prints `missing PATH` for each given file that does not exist, and `unit BASE64` with the text of the unit.
+# The unit shows reliably how etcd is configured, whereas any user can fake the command line of a process.
+# Arguments: the path of the unit, then the files.
 
 unit=$1
 shift
@@ -8,4 +8,4 @@ for file; do [ -f "$file" ] || printf 'missing\t%s\n' "$file"; done
 [ -f "$unit" ] || exit 0
 . lib/base64-file.sh
 printf 'unit\t'
-coded 262144 "$unit"
+print_base64 262144 "$unit"

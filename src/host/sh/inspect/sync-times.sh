@@ -1,8 +1,7 @@
 # Measures disk sync latency: writes 8 KiB blocks to a test file and syncs each, as etcd does with its WAL.
 # Prints dd's report of each write, which includes its duration.
-# Arguments: service user, directory to test, number of writes, timeout in seconds, `adopted` for a member
-# that another tool installed or '', and the directory for the symlinks that let later runs find leftover
-# temporary files (lib/marked-directory.sh).
+# Arguments: service user, directory to test, number of writes, timeout in seconds, `adopted` if another tool
+# installed the member (or ''), and the marker directory (lib/marked-directory.sh).
 #
 # The writes run as the service user, so that a symlink in the tested directory cannot lead to root's files.
 # dd's times exclude opening the test file. No program may open the test file through /proc with O_CREAT,
@@ -14,20 +13,19 @@
 . lib/as-user.sh
 . lib/marked-directory.sh
 
-as_user "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
-if [ -n "${5-}" ]; then pin "$2/."; else approach "$2"; fi || { [ $? -ne 29 ] || not_private; exit 28; }
-cd -P "./$last" || exit 28
+set_run_as "$1" || { echo 'the host has neither setpriv nor runuser' >&2; exit 21; }
+if [ -n "${5-}" ]; then enter_parent_no_symlinks "$2/."; else enter_private_parent "$2"; fi || { [ $? -ne 29 ] || fail_not_private; exit 28; }
+cd -P "./$base_name" || exit 28
 # On ext4, XFS, overlayfs and tmpfs, unlink the test file at once, so that a power loss leaves nothing behind.
-# Elsewhere keep it, because btrfs and ZFS do not sync unlinked files. The next deploy removes any
-# leftover.
-file=./.etcd-deploy-sync directory=$2 markers=
-case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unname='rm' ;; *) unname=: markers=${6-} ;; esac
-sweep() { durable_remove "$file" && unmark_directory "$directory"; }
-trap 'sweep; exit 143' HUP INT TERM
-sweep
+# Elsewhere keep it, because btrfs and ZFS do not sync unlinked files. The next deploy removes leftovers.
+file=./.etcd-deploy-sync directory=$2 marker_dir=
+case $(stat -f -c %T .) in ext* | xfs | overlay* | tmpfs) unlink_command='rm' ;; *) unlink_command=: marker_dir=${6-} ;; esac
+clean_up() { durable_remove "$file" && unmark_directory "$directory"; }
+trap 'clean_up; exit 143' HUP INT TERM
+clean_up
 mark_directory "$directory"
 # shellcheck disable=SC2016,SC2086 # expanded by that shell; word splitting is intended
-timeout "$4" nice -n 19 $as sh -c '
+timeout "$4" nice -n 19 $run_as sh -c '
   exec 3>"$1"
   $3 "$1"
   # Preallocate the test file, as etcd does with its WAL.
@@ -37,7 +35,7 @@ timeout "$4" nice -n 19 $as sh -c '
     dd if=/dev/zero of=/proc/self/fd/3 bs=8192 count=1 seek=$at conv=nocreat,notrunc oflag=dsync || exit
     at=$((at + 1))
   done
-' sh "$file" "$3" "$unname" </dev/null 2>&1
-ended=$?
-sweep
-[ $ended -eq 124 ] || exit $ended
+' sh "$file" "$3" "$unlink_command" </dev/null 2>&1
+status=$?
+clean_up
+[ $status -eq 124 ] || exit $status

@@ -3,13 +3,13 @@
 # Arguments: seconds, the number of names, then the program and its arguments.
 
 . lib/etcdctl-environment.sh
-seconds=$1 most=$2
+seconds=$1 max_names=$2
 shift 2
 {
   # shellcheck disable=SC2086 # word splitting is intended
-  $with_environment ETCDCTL_API=2 timeout -k 1 "$seconds" "$@"
+  $clean_env ETCDCTL_API=2 timeout -k 1 "$seconds" "$@"
   echo "$?"
-} | LC_ALL=C awk -v most="$most" '
+} | LC_ALL=C awk -v most="$max_names" '
   { last = $0 }
   substr($0, 1, 1) != "/" { next }
   { path = $0 }

@@ -1,13 +1,12 @@
 # Points the symlinks etcd, etcdctl and etcdutl in bin-dir at an installed release. Prints `changed` if
-# anything changed.
-# Arguments: bin-dir, name of the release store in bin-dir, name of the release in the store.
+# anything changed, and exits with 21 if the release is damaged.
+# Arguments: bin-dir, name of its subdirectory of releases, name of the release.
 
 set -e
 . lib/path-checks.sh
 . lib/release-intact.sh
-
 . lib/link-release.sh
 
-guard "$1" "$1/$2" "$1/$2/$3"
-intact "$1/$2/$3" || exit 21
-switch_to "$1" "$2" "$3"
+require_private "$1" "$1/$2" "$1/$2/$3"
+is_release_intact "$1/$2/$3" || exit 21
+link_release "$1" "$2" "$3"

@@ -4,53 +4,54 @@
 # Prints `accepted`, or else the output of etcd and etcdctl on stderr. Exits with 0 in both cases, and with 21
 # if the test could not run. Only root and the service user can ever read the copy of the key.
 
-scratch=$1 etcd=$2 etcdctl=$3 user=$4 known=$5
+scratch_dir=$1 etcd=$2 etcdctl=$3 user=$4 existing_key=$5
 shift 5
 . lib/path-checks.sh
 . lib/durable.sh
 . lib/free-bytes.sh
 . lib/with-group.sh
 
-guard "${scratch%/*}" "${known%/*}/"
-scratch_etcd=
-sweep() {
+require_private "${scratch_dir%/*}" "${existing_key%/*}/"
+scratch_pid=
+clean_up() {
   # Kill the temporary etcd before removing its directory, or it would write there again.
-  [ -z "$scratch_etcd" ] || { kill -s KILL -- "-$scratch_etcd" "$scratch_etcd" 2>/dev/null; wait "$scratch_etcd" 2>/dev/null; }
-  durable_remove -r "$scratch"
+  [ -z "$scratch_pid" ] || { kill -s KILL -- "-$scratch_pid" "$scratch_pid" 2>/dev/null; wait "$scratch_pid" 2>/dev/null; }
+  durable_remove -r "$scratch_dir"
 }
-trap 'sweep; exit 143' HUP INT TERM
+trap 'clean_up; exit 143' HUP INT TERM
 trap '' PIPE
-stop() { echo "$1" >&2; sweep; exit 21; }
+fail() { echo "$1" >&2; clean_up; exit 21; }
 
 # Require 512 MiB: the temporary etcd reserves 128 MiB for its WAL, and running members need space for theirs.
-free=$(free_bytes "${scratch%/*}") || exit 21
-[ "$free" -ge 536870912 ] || stop "there is less than 512 MiB of free space in ${scratch%/*}"
-{ rm -rf -- "$scratch" && mkdir -m 0711 -- "$scratch"; } || stop "cannot create $scratch"
-put() { { head -c "$2" >"$scratch/$1" && [ "$(wc -c <"$scratch/$1")" -eq "$2" ]; } || stop "the upload was cut off"; }
-put ca.pem "$1"
-put etcd.pem "$2"
-if [ -n "$known" ]; then cp -- "$known" "$scratch/etcd-key.pem" || stop "cannot read $known"; else put etcd-key.pem "$3"; fi
+free=$(free_bytes "${scratch_dir%/*}") || exit 21
+[ "$free" -ge 536870912 ] || fail "there is less than 512 MiB of free space in ${scratch_dir%/*}"
+{ rm -rf -- "$scratch_dir" && mkdir -m 0711 -- "$scratch_dir"; } || fail "cannot create $scratch_dir"
+receive_file() { { head -c "$2" >"$scratch_dir/$1" && [ "$(wc -c <"$scratch_dir/$1")" -eq "$2" ]; } || fail "the upload was cut off"; }
+receive_file ca.pem "$1"
+receive_file etcd.pem "$2"
+if [ -n "$existing_key" ]; then cp -- "$existing_key" "$scratch_dir/etcd-key.pem" || fail "cannot read $existing_key"
+else receive_file etcd-key.pem "$3"; fi
 {
-  mkdir -- "$scratch/data" && chown -- "$(with_group "$user")" "$scratch/data" "$scratch/etcd-key.pem" &&
-    chmod 0644 -- "$scratch/ca.pem" "$scratch/etcd.pem"
-} || stop "cannot make $user the owner of $scratch/data"
+  mkdir -- "$scratch_dir/data" && chown -- "$(owner_and_group "$user")" "$scratch_dir/data" "$scratch_dir/etcd-key.pem" &&
+    chmod 0644 -- "$scratch_dir/ca.pem" "$scratch_dir/etcd.pem"
+} || fail "cannot make $user the owner of $scratch_dir/data"
 
 . lib/scratch-etcd.sh
-gentle "$user" || stop 'neither setpriv nor runuser is installed'
-cd -- "$scratch" || stop "cannot enter $scratch"
-start_scratch 30 "$scratch/said" "$etcd" --data-dir="$scratch/data" --listen-peer-urls=http://127.0.0.1:0 \
-  --cert-file="$scratch/etcd.pem" --key-file="$scratch/etcd-key.pem" --trusted-ca-file="$scratch/ca.pem"
+set_scratch_prefixes "$user" || fail 'neither setpriv nor runuser is installed'
+cd -- "$scratch_dir" || fail "cannot enter $scratch_dir"
+start_scratch_etcd 30 "$scratch_dir/said" "$etcd" --data-dir="$scratch_dir/data" --listen-peer-urls=http://127.0.0.1:0 \
+  --cert-file="$scratch_dir/etcd.pem" --key-file="$scratch_dir/etcd-key.pem" --trusted-ca-file="$scratch_dir/ca.pem"
 
-tries=0 verdict=
-while kill -0 $scratch_etcd 2>/dev/null && [ $tries -lt 4 ]; do
+tries=0 result=
+while kill -0 $scratch_pid 2>/dev/null && [ $tries -lt 4 ]; do
   tries=$((tries + 1))
   # shellcheck disable=SC2086 # split into words on purpose
-  env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 timeout -k 1 10 $gently $as "$etcdctl" --endpoints="$url" --cacert="$scratch/ca.pem" \
-    --cert="$scratch/etcd.pem" --key="$scratch/etcd-key.pem" --dial-timeout=2s --command-timeout=2s get etcd-deploy \
-    </dev/null >"$scratch/answer" 2>&1 && { verdict=accepted; break; }
-  ! grep -q -e 'x509: ' -e 'remote error: tls: ' "$scratch/answer" "$scratch/said" || break
+  env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 timeout -k 1 10 $low_priority $run_as "$etcdctl" --endpoints="$url" --cacert="$scratch_dir/ca.pem" \
+    --cert="$scratch_dir/etcd.pem" --key="$scratch_dir/etcd-key.pem" --dial-timeout=2s --command-timeout=2s get etcd-deploy \
+    </dev/null >"$scratch_dir/answer" 2>&1 && { result=accepted; break; }
+  ! grep -q -e 'x509: ' -e 'remote error: tls: ' "$scratch_dir/answer" "$scratch_dir/said" || break
 done
-[ -z "$verdict" ] || echo $verdict
-[ -n "$verdict" ] || { head -c 65536 -- "$scratch/answer" 2>/dev/null; tail -c 65536 -- "$scratch/said"; } >&2
-sweep
+[ -z "$result" ] || echo $result
+[ -n "$result" ] || { head -c 65536 -- "$scratch_dir/answer" 2>/dev/null; tail -c 65536 -- "$scratch_dir/said"; } >&2
+clean_up
 exit 0

@@ -1,8 +1,10 @@
 # Creates directories, and prints a line for each change.
-# Arguments: the service user, then CLAIM MODE OWNER PATH for each directory, parents first. CLAIM is `own`
-# (mode and owner are enforced) or `shared` (others use it too, so an existing one is left as it is).
-# `inherited` is like `own`, but runs as the service user if a non-root user can write to a parent.
-# `parent` is only created if it is missing.
+# Arguments: the service user, then POLICY MODE OWNER PATH for each directory, parents first. POLICY is:
+# - `own`: the mode and owner are enforced.
+# - `shared`: other software uses the directory too, so an existing one is left as it is.
+# - `inherited`: like `own`, but the service user does the work if a non-root user can write to a parent.
+# - `parent`: the directory is only created if it is missing.
+# Exit codes: 21 the service user cannot enter a parent, 28 a path is not a directory, 29 a path is unsafe.
 
 set -e
 user=$1
@@ -12,65 +14,65 @@ shift
 . lib/as-user.sh
 . lib/with-group.sh
 
-stop() { [ "$1" -ne 29 ] || not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
+fail_on_path() { [ "$1" -ne 29 ] || fail_not_private; echo "cannot create $path: it, or one of its parents, is not a directory" >&2; exit "$1"; }
 newline='
-' changed=''
+' dirs_to_sync=''
 # Prints a change to the current directory, and adds the directory to the single sync at the end.
-say() { changed=$changed$newline$PWD/; [ $made = yes ] || echo "$1"; }
-reaches() { setpriv --reuid="$id" --regid="$group" --groups="$groups" test -x "$1" 2>/dev/null; }
+report_change() { dirs_to_sync=$dirs_to_sync$newline$PWD/; [ $was_created = yes ] || echo "$1"; }
+user_can_enter() { setpriv --reuid="$uid" --regid="$gid" --groups="$groups" test -x "$1" 2>/dev/null; }
 # Succeeds for an empty directory with root's default owner and mode, which an interrupted run may have left.
-is_half_made() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
+is_incomplete_directory() { [ "$(stat -c '%u %a' -- "$path")" = '0 700' ] && [ -z "$(ls -A -- "$path")" ]; }
 can_check=no
 if [ "$user" != root ] && command -v setpriv >/dev/null; then
-  id=$(id -u -- "$user") group=$(id -g -- "$user") groups=$(id -G -- "$user" | tr ' ' ,) can_check=yes
+  uid=$(id -u -- "$user") gid=$(id -g -- "$user") groups=$(id -G -- "$user" | tr ' ' ,) can_check=yes
 fi
 
-# Check the permissions of all paths with one process. `ahead` ignores the arguments that are not paths.
-ahead "$@"
+# Check all paths with one process. The arguments that are not paths are ignored.
+cache_private_dirs "$@"
 while [ $# -ge 4 ]; do
-  claim=$1 mode=$2 owner=$3 path=$4
+  policy=$1 mode=$2 owner=$3 path=$4
   shift 4
-  [ "$claim" != parent ] || [ ! -d "$path" ] || is_half_made || continue
-  made=no making=yes found=0
-  approach "$path" || found=$?
-  making=no
-  case $claim,$found in
+  [ "$policy" != parent ] || [ ! -d "$path" ] || is_incomplete_directory || continue
+  was_created=no create_missing=yes status=0
+  enter_private_parent "$path" || status=$?
+  create_missing=no
+  case $policy,$status in
     inherited,29 | parent,29)
-      if [ "$user" = root ]; then [ -d "$path" ] || stop 29; continue; fi
+      if [ "$user" = root ]; then [ -d "$path" ] || fail_on_path 29; continue; fi
       # shellcheck disable=SC2086 # word splitting is intended
-      { as_user "$user" && acting_as "$as" durable_mkdir "$path" && $as chmod -- "$mode" "$path"; } || stop 29
-      acting_as "$as" flush "$path/" || stop 29
+      { set_run_as "$user" && call_as "$run_as" durable_mkdir "$path" && $run_as chmod -- "$mode" "$path"; } || fail_on_path 29
+      call_as "$run_as" sync_paths "$path/" || fail_on_path 29
       continue ;;
-    inherited,0 | parent,0) claim=own ;;
+    inherited,0 | parent,0) policy=own ;;
     *,0) ;;
-    *) stop $found ;;
+    *) fail_on_path $status ;;
   esac
-  if [ ! -e "./$last" ]; then
+  if [ ! -e "./$base_name" ]; then
     # Set the mode at creation, because a later run does not correct an existing shared directory.
-    # shellcheck disable=SC2174 # -p is for bin-dir, which the upload of a release may make at the same moment
-    ( umask 022; mkdir -p -m "$mode" -- "./$last" )
-    made=yes changed=$changed$newline$PWD/$newline$PWD/$last/
+    # shellcheck disable=SC2174 # -p is for bin-dir, which a concurrent release upload may create
+    ( umask 022; mkdir -p -m "$mode" -- "./$base_name" )
+    was_created=yes dirs_to_sync=$dirs_to_sync$newline$PWD/$newline$PWD/$base_name/
     echo "made $path"
   fi
   # Enter the directory before changing its owner and mode, so that renaming it cannot redirect the changes.
-  { [ "$last" != . ] && [ -d "./$last" ] && cd -P "./$last"; } || stop 28
-  [ "$claim" = own ] || private || stop $?
-  if [ "$claim" = own ] || [ $made = yes ]; then
-    now=$(stat -c '%U %a' -- .)
-    [ "${now% *}" = "$owner" ] || { chown -- "$(with_group "$owner")" .; say "owner of $path"; }
-    [ "${now#* }" = "$mode" ] || { chmod -- "$mode" .; say "mode of $path"; }
+  { [ "$base_name" != . ] && [ -d "./$base_name" ] && cd -P "./$base_name"; } || fail_on_path 28
+  [ "$policy" = own ] || check_cwd_private || fail_on_path $?
+  if [ "$policy" = own ] || [ $was_created = yes ]; then
+    owner_and_mode=$(stat -c '%U %a' -- .)
+    [ "${owner_and_mode% *}" = "$owner" ] || { chown -- "$(owner_and_group "$owner")" .; report_change "owner of $path"; }
+    [ "${owner_and_mode#* }" = "$mode" ] || { chmod -- "$mode" .; report_change "mode of $path"; }
   fi
 
   # Existing parents keep their mode, but the service user must be able to traverse them.
-  if [ $can_check = yes ] && ! reaches "$path"; then
-    near='' rest=${path#/}/
+  if [ $can_check = yes ] && ! user_can_enter "$path"; then
+    ancestor='' rest=${path#/}/
     while [ -n "$rest" ]; do
-      near=$near/${rest%%/*} rest=${rest#*/}
-      reaches "$near" || break
+      ancestor=$ancestor/${rest%%/*} rest=${rest#*/}
+      user_can_enter "$ancestor" || break
     done
-    echo "$near is $(stat -L -c '%A, owner %U' -- "$near")" >&2
+    echo "$ancestor is $(stat -L -c '%A, owner %U' -- "$ancestor")" >&2
     exit 21
   fi
 done
 # shellcheck disable=SC2086 # one path a line
-( set -f; IFS=$newline; flush $changed )
+( set -f; IFS=$newline; sync_paths $dirs_to_sync )

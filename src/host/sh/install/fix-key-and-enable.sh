@@ -1,4 +1,4 @@
-# Sets owner and mode of the private key, and enables the service at boot.
+# Corrects the owner and mode of a member's private key, and enables the service at boot.
 # Arguments: service, its user, the key's path.
 
 set -e
@@ -7,15 +7,14 @@ service=$1 user=$2 key=$3
 . lib/durable.sh
 . lib/with-group.sh
 
-found=0
-approach "$key" || found=$?
-[ $found -ne 29 ] || not_private
-if [ $found -eq 0 ] && [ -f "./$last" ]; then
-  # Change the private key's owner before its mode: etcd reads it at each handshake, and may rely on group or
-  # other access.
-  [ "$(stat -c '%U' -- "./$last")" = "$user" ] || chown -h -- "$(with_group "$user")" "./$last"
-  [ "$(stat -c '%a' -- "./$last")" = 600 ] || chmod 0600 -- "./$last"
-  flush "./$last"
+status=0
+enter_private_parent "$key" || status=$?
+[ $status -ne 29 ] || fail_not_private
+if [ $status -eq 0 ] && [ -f "./$base_name" ]; then
+  # Change the owner first: etcd reads the key at each handshake, and may so far rely on the wider mode.
+  [ "$(stat -c '%U' -- "./$base_name")" = "$user" ] || chown -h -- "$(owner_and_group "$user")" "./$base_name"
+  [ "$(stat -c '%a' -- "./$base_name")" = 600 ] || chmod 0600 -- "./$base_name"
+  sync_paths "./$base_name"
 fi
 systemctl daemon-reload
 systemctl is-enabled --quiet -- "$service.service" || durable_enable "$service"

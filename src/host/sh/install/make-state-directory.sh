@@ -4,4 +4,4 @@ set -e
 . lib/path-checks.sh
 . lib/state-directory.sh
 
-own_state "$1"
+make_state_dir "$1"

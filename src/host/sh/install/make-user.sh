@@ -8,7 +8,7 @@ user=$1
 add_group() {
   if command -v groupadd >/dev/null; then groupadd --system ${1:+--gid "$1"} -- "$user" >&2
   else addgroup -S ${1:+-g "$1"} "$user" >&2; fi
-  flush /etc/group /etc/gshadow /etc
+  sync_paths /etc/group /etc/gshadow /etc
 }
 
 if id -u -- "$user" >/dev/null 2>&1; then
@@ -32,5 +32,5 @@ else
   echo 'the host has neither useradd nor adduser' >&2
   exit 21
 fi
-flush /etc/passwd /etc/shadow /etc/group /etc/gshadow /etc
+sync_paths /etc/passwd /etc/shadow /etc/group /etc/gshadow /etc
 echo made

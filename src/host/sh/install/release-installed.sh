@@ -3,4 +3,4 @@
 . lib/path-checks.sh
 . lib/release-intact.sh
 
-intact "$1"
+is_release_intact "$1"

@@ -5,5 +5,5 @@ set -e
 . lib/path-checks.sh
 . lib/durable.sh
 
-guard "${1%/*}"
+require_private "${1%/*}"
 durable_remove "$1"

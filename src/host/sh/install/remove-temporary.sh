@@ -1,15 +1,14 @@
-# Deletes the temporary files, directories and units that no run uses any more. The caller holds the lock of
-# its service.
+# Deletes the temporary files, directories and units that no run uses. The caller holds its service's lock.
 # Arguments: state directory, bin-dir, ca-dir, snapshot-dir, directory of the locks (lock.sh), unit directory,
 # data-dir, wal-dir or ''.
 
-state=$1 bin=$2 ca=$3 snapshot=$4 locks=$5 units=$6 data=$7 wal=$8
+state_dir=$1 bin_dir=$2 ca_dir=$3 snapshot_dir=$4 lock_dir=$5 unit_dir=$6 data_dir=$7 wal_dir=$8
 . lib/member-change.sh
 . lib/user-owned-paths.sh
 . lib/temporary.sh
 
 remove_file() {
-  enter "${1%/*}/" || return
+  enter_private "${1%/*}/" || return
   if [ -L "./${1##*/}" ] || [ ! -d "./${1##*/}" ]; then durable_remove "./${1##*/}"; return; fi
   # Skip a temporary directory that is locked. A plan locks only its own directory, and takes no service lock.
   # shellcheck disable=SC2094 # it is opened only for its lock
@@ -19,24 +18,24 @@ remove_file() {
 # directory of that file and could replace the file with a symlink. Deleting it as root is still safe, because
 # removing a single name in the current directory follows no symlink.
 remove_disk_test() {
-  { approach "${1%/*}" || pin "${1%/*}/."; } && cd -P "./$last" && durable_remove ./.etcd-deploy-sync
+  { enter_private_parent "${1%/*}" || enter_parent_no_symlinks "${1%/*}/."; } && cd -P "./$base_name" && durable_remove ./.etcd-deploy-sync
 }
 # Takes a symlink that points to a directory with temporary files (lib/marked-directory.sh), and deletes those
 # files. The symlink is deleted only once all of them are gone, so that a later run can find the rest.
 remove_marked() {
-  marked=$(readlink -- "$1") is_clean=yes
-  case $marked in /*)
-    for left in "$marked"/.upload-* "$marked"/.etcd-deploy-scratch-* "$marked"/.etcd-deploy-snapshot-* "$marked/.etcd-deploy-sync"; do
-      case $left in */.etcd/.upload-* | "$marked"/.etcd-deploy-*) ! is_there "$left" || remove "$left" || is_clean=no ;; esac
+  marked_dir=$(readlink -- "$1") is_clean=yes
+  case $marked_dir in /*)
+    for leftover in "$marked_dir"/.upload-* "$marked_dir"/.etcd-deploy-scratch-* "$marked_dir"/.etcd-deploy-snapshot-* "$marked_dir/.etcd-deploy-sync"; do
+      case $leftover in */.etcd/.upload-* | "$marked_dir"/.etcd-deploy-*) ! path_exists "$leftover" || remove_by_kind "$leftover" || is_clean=no ;; esac
     done ;;
   esac
   [ $is_clean = no ] || remove_file "$1"
 }
 remove_rollback_unit() {
   unit=${1##*/}
-  enter "$units" && end_timer "${unit%.service*}" "$units"
+  enter_private "$unit_dir" && remove_rollback_timer "${unit%.service*}" "$unit_dir"
 }
-remove() {
+remove_by_kind() {
   case ${1##*/} in
     .etcd-deploy-in-*) remove_marked "$1" ;;
     .etcd-deploy-sync) remove_disk_test "$1" ;;
@@ -50,9 +49,9 @@ remove() {
 # any state directory is locked. A rollback holds such a lock, and so does a script that is still running
 # after its run has ended.
 remove_if_idle() {
-  for lock in "$locks"/*.lock "${state%/*}"/.*.lock; do
-    [ ! -f "$lock" ] || [ "${lock##*/}" = "${state##*/}.lock" ] || flock -n "$lock" true || exit 0
+  for lock in "$lock_dir"/*.lock "${state_dir%/*}"/.*.lock; do
+    [ ! -f "$lock" ] || [ "${lock##*/}" = "${state_dir##*/}.lock" ] || flock -n "$lock" true || exit 0
   done
-  remove "$1"
+  remove_by_kind "$1"
 }
-each_temporary remove_if_idle || :
+each_temporary_path remove_if_idle || :

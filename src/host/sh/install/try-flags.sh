@@ -4,6 +4,6 @@
 . lib/unsupported-arch.sh
 binary=$1
 shift
-as=unprivileged
-nobody_reads "$binary" || as=''
-$as env -i PATH="$PATH" "$any_machine" timeout 20 "$binary" "$@" --version </dev/null
+run_as=unprivileged
+is_readable_unprivileged "$binary" || run_as=''
+$run_as env -i PATH="$PATH" "$allow_arm64" timeout 20 "$binary" "$@" --version </dev/null

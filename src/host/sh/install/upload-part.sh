@@ -4,7 +4,7 @@
 . lib/path-checks.sh
 
 tries=0
-until enter "$1"; do
+until enter_private "$1"; do
   [ $? -eq 28 ] && [ $((tries += 1)) -le 100 ] || exit 23
   sleep 0.05
 done

@@ -2,9 +2,9 @@
 
 . lib/durable.sh
 allow_start() {
-  _drops=/etc/systemd/system/$1.service.d
-  [ -f "$_drops/etcd-deploy-destroyed.conf" ] || return 0
-  durable_remove "$_drops/etcd-deploy-destroyed.conf"
-  durable_rmdir "$_drops"
+  _drop_in_dir=/etc/systemd/system/$1.service.d
+  [ -f "$_drop_in_dir/etcd-deploy-destroyed.conf" ] || return 0
+  durable_remove "$_drop_in_dir/etcd-deploy-destroyed.conf"
+  durable_rmdir "$_drop_in_dir"
   systemctl daemon-reload
 }

@@ -1,16 +1,15 @@
-# `close_streams_once_idle PID ADDRESS PORT` watches an etcd that is about to be stopped, in the background,
-# and closes its clients' connections once only watches and lease renewals are left on them. ADDRESS and PORT
-# are those of its metrics.
+# `close_streams_once_idle PID METRICS-ADDRESS METRICS-PORT` shortens the shutdown of an etcd. In the
+# background, it closes the clients' connections once only watches and lease renewals are left on them.
 #
 # After SIGTERM, etcd closes a client listener and refuses new requests there. It then waits for the open
 # requests, for 5 s plus twice the election timeout, and cuts off the rest (server/embed/etcd.go, Close and
-# stopServers). A watch never ends by itself, so a single one uses up that time. Clients resume their streams
-# after either kind of cut, and etcd goes on with its normal shutdown. Some releases, such as 3.5.16, cut off
-# all requests at once (server/embed/serve.go, serve).
+# stopServers). A watch never ends by itself, so a single watch makes etcd wait for the whole time. Clients
+# resume their streams no matter who closes the connection, and etcd continues its normal shutdown. Some
+# releases, such as 3.5.16, cut off all requests at once (server/embed/serve.go, serve).
 #
 # Nothing is closed unless the metrics show that every other request was answered, and the sockets show that
-# the answers were delivered. The metrics are served until the wait is over. Without them, CAP_NET_ADMIN or
-# CONFIG_INET_DIAG_DESTROY, etcd waits as usual.
+# the answers were delivered. etcd serves its metrics until it stops waiting. Without metrics, CAP_NET_ADMIN
+# or CONFIG_INET_DIAG_DESTROY, etcd waits as usual.
 
 . lib/metrics-page.sh
 
@@ -30,7 +29,7 @@ own_sockets() { # STATE
 # streams, one may still wait for an answer. The JSON gateway's connection to etcd itself does not count.
 #
 # 3.6.0 to 3.6.5 export the gRPC counters of only one client listener (server/etcdserver/api/v3rpc/grpc.go,
-# Server). Their own total of requests covers all listeners, and so shows whether some are missing.
+# Server). etcd_server_client_requests_total covers all listeners, and so reveals what those counters miss.
 only_streams_left() { # [ETCD'S OWN SOCKETS]
   awk -v own="${1-}" '
     /^grpc_server_(started|handled)_total/ {
@@ -52,7 +51,7 @@ only_streams_left() { # [ETCD'S OWN SOCKETS]
 
 # Succeeds if no answer is in transit. etcd counts a request as handled before it sends the answer, and keeps
 # what the socket or the HTTP/2 flow control of the client does not accept yet. So an empty send queue proves
-# nothing, and a busy watch may never have one. Two samples must show that:
+# nothing, and the queue of a busy watch may never be empty. Two samples must show that:
 # - clients have acknowledged all that was written by the first sample;
 # - no send queue holds half of the initial flow control window, which is 64 KiB;
 # - the connections have carried no more than the messages that etcd has encoded in between. The JSON gateway
@@ -75,7 +74,7 @@ answers_delivered() { # EARLIER LATER
     END { exit in_transit || carried > encoded }'
 }
 
-each_connection() { # OPTION LISTENER...: runs ss with the option on the connections of the listeners
+each_connection() { # OPTION LISTENER...: describes (-i) or closes (-K) the listeners' connections
   option=$1
   shift
   for listener; do
@@ -90,27 +89,27 @@ close_streams_once_idle() (
   # Work inside /proc/PID, which stays tied to this process even if its PID is reused.
   cd "/proc/$1" && listeners=$(own_sockets listening) || exit 0
   case $listeners in *":$3 "*) ;; *) exit 0 ;; esac
-  own=$(own_sockets established)
+  own_connections=$(own_sockets established)
   set -f
-  tries=0 earlier=''
+  tries=0 earlier_sample=''
   while [ $((tries += 1)) -le 100 ] && sleep 0.05 && [ -e exe ]; do
-    heard=$(ss -Htn state listening) || break
+    listening=$(ss -Htn state listening) || break
     # etcd stops its listeners one after the other.
     open='' closed=''
     for listener in $listeners; do
-      case $heard in *" $listener "*) open="$open $listener" ;; *) closed="$closed $listener" ;; esac
+      case $listening in *" $listener "*) open="$open $listener" ;; *) closed="$closed $listener" ;; esac
     done
     [ -n "$closed" ] || continue
-    # Samples must be further apart than the pauses in a transfer. Taking them counts toward that time.
+    # Samples must be further apart than the pauses in a transfer. The sleep runs while the sample is taken.
     sleep 0.15 &
     sample=$(metrics_page "$2" "$3"; each_connection -i $closed) || break
-    printf '%s\n' "$sample" | only_streams_left "$own"
+    printf '%s\n' "$sample" | only_streams_left "$own_connections"
     case $? in 0) ;; 1) continue ;; *) break ;; esac
-    if [ -n "$earlier" ] && answers_delivered "$earlier" "$sample"; then
+    if [ -n "$earlier_sample" ] && answers_delivered "$earlier_sample" "$sample"; then
       each_connection -K $closed
-      listeners=$open earlier=''
+      listeners=$open earlier_sample=''
     else
-      earlier=$sample
+      earlier_sample=$sample
       wait
     fi
   done &

@@ -1,9 +1,10 @@
-# `serving SERVICE STATE-DIRECTORY` prints the service that runs the member. During a rename, that is the old
-# service until the new unit exists. The file `renamed` has the old name, then the path of the new unit.
+# `current_service SERVICE STATE-DIRECTORY` prints the name of the service that runs the member. While the
+# service is being renamed, that is the old name until the new unit file exists. The file `renamed` has the
+# old name on its first line, and the path of the new unit on its second.
 
-serving() {
-  if [ -f "$2/renamed" ] && { IFS= read -r _former && IFS= read -r _unit; } <"$2/renamed" && [ ! -e "$_unit" ]
-  then printf '%s\n' "$_former"
+current_service() {
+  if [ -f "$2/renamed" ] && { IFS= read -r _old_service && IFS= read -r _new_unit_file; } <"$2/renamed" && [ ! -e "$_new_unit_file" ]
+  then printf '%s\n' "$_old_service"
   else printf '%s\n' "$1"
   fi
 }

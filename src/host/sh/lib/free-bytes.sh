@@ -1,5 +1,4 @@
-# `free_bytes DIRECTORY` prints the free bytes of its file system. Fails with a message if df prints no
-# number.
+# `free_bytes DIRECTORY` prints the free bytes of the directory's file system. Fails if df prints no number.
 
 free_bytes() {
   df -P -k -- "$1" | {

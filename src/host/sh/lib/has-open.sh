@@ -1,5 +1,5 @@
-# `has_open PID FILE...` succeeds if the process has one of the files open.
-has_open() {
+# `has_file_open PID FILE...` succeeds if the process has one of the files open.
+has_file_open() {
   _fds=/proc/$1/fd
   shift
   for _file; do

@@ -1,8 +1,8 @@
-# The start of every script. src/ssh/shell.ts sets the environment and frames the output, but does not reset
-# the umask of the login user.
+# The start of every script. src/ssh/shell.ts sets the environment, but leaves the login user's umask.
 #
-# `script/generate` stores the scripts in sh.json, and src/host/scripts.ts adds this head and their includes.
-# Comment lines are dropped, because every byte is sent. ShellCheck reads the scripts, and the tests run them
-# under dash and bash.
+# `script/generate` stores the scripts in sh.json without their comment lines, because every byte is sent over
+# SSH. src/host/scripts.ts prepends this file, and replaces each line `. PATH` with the text of that file.
+# Exit codes from 21 up are mapped to messages by each script's caller in src/host/. ShellCheck checks the
+# scripts, and the tests run them under dash and bash.
 set -u
 umask 077

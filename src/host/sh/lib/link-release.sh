@@ -1,24 +1,24 @@
-# `switch_to BIN-DIR STORE RELEASE` activates an installed etcd release: it points the symlinks etcd, etcdctl
-# and etcdutl in BIN-DIR at the binaries in STORE/RELEASE. STORE is the directory that has one subdirectory
-# for each installed release. The caller must use `set -e`, because the function does not check for errors.
+# `link_release BIN-DIR RELEASES RELEASE` points the symlinks etcd, etcdctl and etcdutl in BIN-DIR at the
+# binaries in BIN-DIR/RELEASES/RELEASE. Prints `changed` for each change, and exits with 22 if a directory is
+# in the way. The caller must use `set -e`, because the function does not check for errors.
 
 . lib/keep-binary.sh
 
-switch_to() {
+link_release() {
   cd -- "$1"
-  _bin=$1 _store=$2 _release=$3
+  _bin_dir=$1 _releases=$2 _release=$3
   set --
   for name in etcd etcdctl etcdutl; do
-    target=$_store/$_release/$name
+    target=$_releases/$_release/$name
     if [ ! -e "$target" ]; then
-      case $(readlink -- "$name" || :) in "$_store"/*) durable_remove "$name"; echo changed ;; esac
+      case $(readlink -- "$name" || :) in "$_releases"/*) durable_remove "$name"; echo changed ;; esac
       continue
     fi
     [ "$(readlink -- "$name" || :)" != "$target" ] || continue
-    if [ -d "$name" ]; then echo "$_bin/$name" >&2; exit 22; fi
-    if [ -f "$name" ] && [ ! -L "$name" ]; then keep_binary "$name" "$_store"; fi
-    ln -s -f -T -- "$target" "$_store/.link-$name"
-    set -- "$@" "$_store/.link-$name" "$name"
+    if [ -d "$name" ]; then echo "$_bin_dir/$name" >&2; exit 22; fi
+    if [ -f "$name" ] && [ ! -L "$name" ]; then back_up_binary "$name" "$_releases"; fi
+    ln -s -f -T -- "$target" "$_releases/.link-$name"
+    set -- "$@" "$_releases/.link-$name" "$name"
     echo changed
   done
   durable_rename "$@"

@@ -3,6 +3,6 @@
 
 metrics_request() { printf 'GET /metrics HTTP/1.0\r\n\r\n'; }
 metrics_page() {
-  # shellcheck disable=SC2016 # bash is to expand it
+  # shellcheck disable=SC2016 # bash expands it
   metrics_request | timeout 5 bash -c 'exec 3<>"/dev/tcp/$1/$2" && cat >&3 && exec cat <&3' bash "$1" "$2"
 }

@@ -7,5 +7,5 @@ raft_snapshot() {
   # Raft snapshots are named TERM-INDEX.snap with fixed widths, so the newest sorts last.
   for _file in "$1"/member/snap/*-*.snap; do :; done
   printf 'raft\t'
-  if [ -f "$_file" ]; then coded 262144 "$_file"; else echo; fi
+  if [ -f "$_file" ]; then print_base64 262144 "$_file"; else echo; fi
 }

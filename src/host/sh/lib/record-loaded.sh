@@ -1,8 +1,8 @@
-# Records the checksums of the files that a running member has certainly loaded, so that later runs can tell
-# whether it needs a restart.
+# Records the checksums of the files that a running member has certainly loaded (see lib/loaded.sh), so that
+# later runs can tell whether it needs a restart.
 # Arguments: state directory, service, unit directory, then the files that etcd reads only at its start.
 
-state=$1 service=$2 units=$3 tab='	' end='
+state_dir=$1 service=$2 unit_dir=$3 tab='	' newline='
 '
 shift 3
 . lib/path-checks.sh
@@ -10,30 +10,30 @@ shift 3
 . lib/show-service.sh
 . lib/loaded.sh
 
-shown=$(show_service "$service")
-shown_property InvocationID && invocation_id=$value
-shown_property MainPID && pid=$value
+properties=$(show_service "$service")
+get_property InvocationID && invocation_id=$value
+get_property MainPID && pid=$value
 [ -n "$invocation_id" ] && [ "${pid:-0}" != 0 ] || exit 0
-shown_property ExecMainStartTimestamp && started_at=$value
-start_time() {
+get_property ExecMainStartTimestamp && start_timestamp=$value
+read_start_epoch() {
 . lib/process-start-time.sh
 }
-start_time >/dev/null
-own_state "$state" || exit
-compared=$(compare_with_record)
+read_start_epoch >/dev/null
+make_state_dir "$state_dir" || exit
+comparison=$(compare_with_recorded_checksums)
 
 {
   echo "$invocation_id"
   for file; do
-    case $compared$end in *"${tab}changed$tab$file$end"*)
+    case $comparison$newline in *"${tab}changed$tab$file$newline"*)
       # The file was edited after etcd loaded it, so keep its old checksum.
-      grep -F -e "  $file" -- "$record"
+      grep -F -e "  $file" -- "$checksum_file"
       continue ;;
     esac
-    changed=$(stat -L -c %Z -- "$file" 2>/dev/null) || continue
+    ctime=$(stat -L -c %Z -- "$file" 2>/dev/null) || continue
     # Treat a file as loaded if it changed at most two seconds after etcd started. Keep that tolerance equal
     # to CLOCK_GRAIN_S in src/cluster/facts/loaded.ts.
-    if matches_record "$file" || [ "$changed" -le $((${born:-0} + 2)) ]; then checksums "$file"; fi
+    if matches_recorded_checksum "$file" || [ "$ctime" -le $((${start_epoch:-0} + 2)) ]; then checksums "$file"; fi
   done
   ! is_unit_loaded || files_of_unit | while IFS= read -r file; do checksums "$file"; done
-} | durable_write "$record"
+} | durable_write "$checksum_file"

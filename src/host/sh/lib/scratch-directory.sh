@@ -1,31 +1,31 @@
-# Functions for a temporary directory that is deleted once the runner stops sending heartbeats on stdin.
+# Functions for a temporary directory that exists as long as etcd-deploy sends heartbeats on stdin.
 #
-# `open_scratch FOLDER MODE [MARKERS]` creates it, and deletes it when the script ends. The process group
-# $scratch_group is killed first. A lock marks the directory as in use, so unlocked leftovers of a power loss
-# are deleted too.
-# `hold_scratch SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
+# `create_scratch_dir PATH MODE [MARKER-DIR]` creates the directory. When the script ends, it kills the
+# process group `$scratch_group` and deletes the directory. A lock marks the directory as in use, so unlocked
+# siblings are leftovers of a power loss, and are deleted. For MARKER-DIR, see lib/marked-directory.sh.
+# `wait_while_heartbeats SECONDS` prints `ready`, and returns when stdin ends or is silent for that long.
 
 . lib/path-checks.sh
 . lib/durable.sh
 . lib/marked-directory.sh
 
 scratch_group=
-close_scratch() {
+remove_scratch_dir() {
   trap '' HUP INT TERM
   [ -z "$scratch_group" ] || { kill -s KILL -- "-$scratch_group" "$scratch_group"; wait "$scratch_group"; } 2>/dev/null
   # Retry the deletion once, because a process that was just killed may still create a file in the directory.
-  cd / && { durable_remove -r "$scratch_folder" 2>/dev/null || { sleep 1 && durable_remove -r "$scratch_folder"; }; } &&
-    unmark_directory "${scratch_folder%/*}/"
+  cd / && { durable_remove -r "$scratch_dir" 2>/dev/null || { sleep 1 && durable_remove -r "$scratch_dir"; }; } &&
+    unmark_directory "${scratch_dir%/*}/"
 }
-open_scratch() {
-  scratch_folder=$1 markers=${3-}
-  guard "${1%/*}/"
+create_scratch_dir() {
+  scratch_dir=$1 marker_dir=${3-}
+  require_private "${1%/*}/"
   for _old in "${1%-*}"-*; do
     [ -d "$_old" ] || continue
-    # shellcheck disable=SC2094 # the folder is opened only for its lock
+    # shellcheck disable=SC2094 # the directory is opened only for its lock
     { flock -n 9 && durable_remove -r "$_old"; } 9<"$_old"
   done 2>/dev/null
-  trap close_scratch EXIT
+  trap remove_scratch_dir EXIT
   trap 'exit 143' HUP INT TERM
   trap '' PIPE
   mark_directory "${1%/*}/"
@@ -36,7 +36,7 @@ open_scratch() {
   done
   exit 23
 }
-hold_scratch() {
+wait_while_heartbeats() {
   echo ready
-  while _beat=$(exec 9>&-; exec timeout "$1" head -c 1) && [ -n "$_beat" ]; do :; done
+  while _heartbeat=$(exec 9>&-; exec timeout "$1" head -c 1) && [ -n "$_heartbeat" ]; do :; done
 }

@@ -1,5 +1,5 @@
 # Prints `socket ADDRESS:PORT` for each TCP socket at which the process `$pid` listens, in the hex of
-# /proc/net/tcp. That format depends on the byte order, so `machine NAME` is printed first.
+# /proc/net/tcp. That format depends on the byte order, so `machine ARCHITECTURE` is printed first.
 
 if [ "$pid" -ne 0 ]; then
   printf 'machine\t%s\n' "$(uname -m)"

@@ -1,10 +1,11 @@
-# `start_journal SERVICE ID PID COMMAND...` prints the journal of one start. COMMAND limits journalctl's time.
+# `journal_of_start SERVICE INVOCATION-ID PID PREFIX...` prints the journal of one start of a service. PREFIX
+# is a command that limits journalctl's time, such as `timeout 20`.
 #
 # Each start has its own invocation ID, which systemd's lines carry. journald misses that ID for a process
 # that exits at once, so its lines are also matched by PID. Any sender can forge fields without a leading
 # underscore (systemd.journal-fields(7)), so those are trusted only if the sender is systemd.
 
-start_journal() {
+journal_of_start() {
   _unit=$1.service _id=$2 _pid=$3
   shift 3
   "$@" journalctl --no-pager --quiet --boot --output=short-iso --lines=500 _SYSTEMD_INVOCATION_ID="$_id" + \

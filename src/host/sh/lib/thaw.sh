@@ -1,5 +1,4 @@
-# `thaw_cgroups SERVICE FILES` thaws a frozen service. FILES has the control files of its frozen cgroups, one
-# per line.
+# `thaw_cgroups SERVICE FILES` thaws a frozen service. FILES lists its frozen cgroups' control files.
 
 . lib/suspended.sh
 thaw_cgroups() {

@@ -1,16 +1,16 @@
-# `unmounted PREFIX PATH [PATH]` prints the mount points in /etc/fstab, at or above a path, that are not
-# mounted, each after the prefix. Files found there are not on the intended disk.
+# `print_unmounted PREFIX PATH [PATH]` prints PREFIX and the mount point for each entry of /etc/fstab that
+# should hold one of the paths, but is not mounted. Files at such a path are not on the intended disk.
 
-unmounted() {
-  while read -r _ _point _ _options _; do
-    _point=${_point%/}
+print_unmounted() {
+  while read -r _ _mount_point _ _options _; do
+    _mount_point=${_mount_point%/}
     case $_options in *noauto*) continue ;; esac
-    case $_point in /*) ;; *) continue ;; esac
-    case $2/:${3-}/ in "$_point"/* | *:"$_point"/*) ;; *) continue ;; esac
-    while read -r _ _ _ _ _at _; do [ "$_at" != "$_point" ] || continue 2; done </proc/self/mountinfo
-    printf '%s%s\n' "$1" "$_point"
+    case $_mount_point in /*) ;; *) continue ;; esac
+    case $2/:${3-}/ in "$_mount_point"/* | *:"$_mount_point"/*) ;; *) continue ;; esac
+    while read -r _ _ _ _ _mounted_at _; do [ "$_mounted_at" != "$_mount_point" ] || continue 2; done </proc/self/mountinfo
+    printf '%s%s\n' "$1" "$_mount_point"
   done 2>/dev/null </etc/fstab
 }
 
-# `must_be_mounted PATH` exits with 23 if the path is on a file system in /etc/fstab that is not mounted.
-must_be_mounted() { ! unmounted 'listed in /etc/fstab, but not mounted: ' "$1" | grep -m 1 . >&2 || exit 23; }
+# `require_mounted PATH` exits with 23 if the path is on a file system in /etc/fstab that is not mounted.
+require_mounted() { ! print_unmounted 'listed in /etc/fstab, but not mounted: ' "$1" | grep -m 1 . >&2 || exit 23; }

@@ -1,21 +1,19 @@
-# Functions for the period between enabling authentication and verifying the logins. The script must set
-# `$state`. The file `cluster` in `$note` exists during that period, and `undone` once a rollback is
-# requested.
+# Functions for the period between enabling authentication and verifying the logins, during which a timer
+# waits to disable authentication again. The including script sets `$state_dir`. In `$auth_dir`, the file
+# `cluster` exists during that period, and the file `undone` once a rollback is requested.
 
 . lib/member-change.sh
 . lib/etcdctl-environment.sh
 
-note=$state/authentication unit=etcd-deploy-authentication-${state##*/}
-unproven() { [ -f "$note/cluster" ]; }
-# Runs etcdctl with `$password` as its stdin.
+auth_dir=$state_dir/authentication timer_unit=etcd-deploy-authentication-${state_dir##*/}
+is_auth_unverified() { [ -f "$auth_dir/cluster" ]; }
 # shellcheck disable=SC2086,SC2154 # word splitting is intended, and the script sets the password
-ask() { printf '%s\n' "$password" | $with_environment timeout -k 1 20 "$@"; }
-remove_note() { durable_remove -r "$note"; }
-mark_undone() { : >"$note/undone" && flush_new "$note/undone"; }
-# Stops the timer that would disable authentication, and removes its marker files. The caller must lock the
-# state directory, so that the timer is idle.
-forget() {
-  remove_note || return
-  systemctl stop -- "$unit.service" 2>/dev/null
-  systemctl reset-failed -- "$unit.service" 2>/dev/null || :
+run_with_password() { printf '%s\n' "$password" | $clean_env timeout -k 1 20 "$@"; }
+remove_auth_dir() { durable_remove -r "$auth_dir"; }
+request_auth_rollback() { : >"$auth_dir/undone" && sync_new_file "$auth_dir/undone"; }
+# The caller must lock the state directory, so that the timer is idle.
+remove_auth_timer() {
+  remove_auth_dir || return
+  systemctl stop -- "$timer_unit.service" 2>/dev/null
+  systemctl reset-failed -- "$timer_unit.service" 2>/dev/null || :
 }

@@ -1,4 +1,4 @@
-# `with_group USER[:GROUP]` prints an owner for chown. Without a group that is the user's login group, which
-# `chown USER:` of uutils would not set.
+# `owner_and_group USER[:GROUP]` prints USER:GROUP for chown. GROUP defaults to the user's login group,
+# because the chown of uutils does not set that group for `USER:`.
 
-with_group() { case $1 in *:?*) echo "$1" ;; *) echo "${1%:}:$(id -g -- "${1%:}")" ;; esac; }
+owner_and_group() { case $1 in *:?*) echo "$1" ;; *) echo "${1%:}:$(id -g -- "${1%:}")" ;; esac; }

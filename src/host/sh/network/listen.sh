@@ -1,4 +1,5 @@
-# Listens on a port until stdin ends, for at most 20 s.
+# Listens on a port to test whether other hosts can connect, until stdin ends or for at most 20 s. Prints
+# `ready` once it listens.
 # Arguments: address to listen on, its port, the text to send to each client.
 
 command -v systemd-socket-activate >/dev/null || { echo 'no systemd-socket-activate'; exit 21; }
@@ -8,7 +9,7 @@ child=$!
 trap 'kill -s TERM -- "-$child" "$child" 2>/dev/null; wait "$child"; exit 0' EXIT HUP INT TERM
 . lib/listens.sh
 tries=0
-until listens "$2"; do
+until is_listening "$2"; do
   tries=$((tries + 1))
   if [ $tries -gt 200 ] || ! kill -0 "$child" 2>/dev/null; then echo 'it does not listen'; exit 22; fi
   sleep 0.01

@@ -1,11 +1,11 @@
-# Prints those of the given members to which the running etcd has opened a raft stream.
+# Prints the ID of each given member to which the running etcd has opened a raft stream.
 # Arguments: service, then member IDs.
 #
 # etcd logs the start and the end of each stream (server/etcdserver/api/rafthttp/stream.go, run). Only the
 # newest such line is used, so nothing is printed if the journal is truncated or lacks these lines.
 
 . lib/property.sh
-id=$(property "$1" InvocationID)
+id=$(service_property "$1" InvocationID)
 [ -n "$id" ] || exit 0
 shift
 timeout 1 journalctl --sync 2>/dev/null

@@ -5,7 +5,7 @@
 . lib/path-checks.sh
 . lib/database-pages.sh
 
-guard "$1"
+require_private "$1"
 printf notes
 for file in "$1/destroyed/member" "$1/restored"; do
   printf '\t'

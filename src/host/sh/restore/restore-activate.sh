@@ -7,39 +7,39 @@
 set -e
 . lib/restore.sh
 . lib/allow-start.sh
-take_turn
+lock_restore
 
-[ -f "$state/restore" ] || exit 0
-loaded=$(systemctl show -p LoadState,NeedDaemonReload -- "$service.service" | sort | tr '\n' ' ')
+[ -f "$state_dir/restore" ] || exit 0
+load_state=$(systemctl show -p LoadState,NeedDaemonReload -- "$service.service" | sort | tr '\n' ' ')
 if [ "$2" = disable ]; then
   ! has_unit || durable_disable "$service" --no-reload
   forget_dependents "$service"
 else
-  [ ! -e "$new/member" ] || [ -e "$new/$3" ] || exit 21
+  [ ! -e "$new_data_dir/member" ] || [ -e "$new_data_dir/$3" ] || exit 21
   # Sync the database's directory: the temporary etcd may have defragmented the database, and older releases
   # do not sync that rename.
-  [ ! -e "$new/member" ] || by_owner flush "$new/member/snap"
-  [ -z "$log" ] || rename "$new_log" "$log"
-  rename "$new/member" "$data/member"
-  { as_owner test -f "$data/member/snap/db" && as_owner test -d "${log:-$data/member/wal}"; } || exit 21
+  [ ! -e "$new_data_dir/member" ] || durable_as_service_user sync_paths "$new_data_dir/member/snap"
+  [ -z "$wal_dir" ] || rename_if_present "$new_wal_dir" "$wal_dir"
+  rename_if_present "$new_data_dir/member" "$data_dir/member"
+  { as_service_user test -f "$data_dir/member/snap/db" && as_service_user test -d "${wal_dir:-$data_dir/member/wal}"; } || exit 21
   if command -v restorecon >/dev/null; then
-    for folder in "$data/member" ${log:+"$log"}; do { as_owner restorecon -R "$folder" && by_owner flush_data "$folder"; } || :; done
+    for directory in "$data_dir/member" ${wal_dir:+"$wal_dir"}; do { as_service_user restorecon -R "$directory" && durable_as_service_user sync_data_dir "$directory"; } || :; done
   fi
   allow_start "$service"
   [ "$2" != enable ] || durable_enable "$service" --no-reload
 fi
-discard_new
+discard_new_data
 # Delete the marker files of the cluster that the restore replaces.
-durable_remove "$state/bootstrap" "$state/downgrade" "$state/health-before" "$state/turn" "$state"/turn-*
-remove_fence
+durable_remove "$state_dir/bootstrap" "$state_dir/downgrade" "$state_dir/health-before" "$state_dir/turn" "$state_dir"/turn-*
+remove_block_drop_in
 # Start the service before the slow reload, unless its unit is new or changed. The drop-in that blocked starts
 # has no effect once its file is deleted.
-if [ "$2" != disable ] && [ "$loaded" = 'LoadState=loaded NeedDaemonReload=no ' ]; then
-  start
+if [ "$2" != disable ] && [ "$load_state" = 'LoadState=loaded NeedDaemonReload=no ' ]; then
+  start_service
   systemctl daemon-reload
 else
   systemctl daemon-reload
-  [ "$2" = disable ] || start
+  [ "$2" = disable ] || start_service
 fi
-write "$state/restored" "$1"
-forget
+write_file "$state_dir/restored" "$1"
+remove_restore_state

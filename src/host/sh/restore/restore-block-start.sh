@@ -6,12 +6,12 @@
 set -e
 . lib/restore.sh
 . lib/state-directory.sh
-take_turn
+lock_restore
 
-own_state "$state"
-write "$state/restore" "$1"
+make_state_dir "$state_dir"
+write_file "$state_dir/restore" "$1"
 umask 022
-durable_mkdir "${fence%/*}"
-write "$fence" "$(printf '%s\n' '# A restore by etcd-deploy is unfinished. Run it again, which removes this file.' '[Unit]' "AssertPathExists=!$fence")"
+durable_mkdir "${block_drop_in%/*}"
+write_file "$block_drop_in" "$(printf '%s\n' '# A restore by etcd-deploy is unfinished. Run it again, which removes this file.' '[Unit]' "AssertPathExists=!$block_drop_in")"
 systemctl daemon-reload
-note_dependents "$service"
+record_dependents "$service"

@@ -3,6 +3,6 @@
 
 set -e
 . lib/restore.sh
-take_turn
+lock_restore
 
-[ -f "$state/restore" ] || discard_new
+[ -f "$state_dir/restore" ] || discard_new_data

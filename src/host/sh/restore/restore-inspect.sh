@@ -1,22 +1,24 @@
-# Prints the marker file of the host's latest restore, and anything that could block a new one. Read-only.
+# Prints what could block a restore. Read-only. The rows are `record` (the latest restore's marker file),
+# `fixed` (a symlink or mount point, which cannot be renamed), `closed` (a directory that the service user
+# cannot write to), and `left` (the size of an earlier attempt's data).
 # Arguments: state directory, service, service user, data-dir, WAL directory or ''.
 
 . lib/restore.sh
 
 # Wait up to ten seconds for any script of an interrupted run, which may be about to change the marker file.
-[ ! -e "$turn" ] || flock -s -w 10 "$turn" true
-for file in "$state/restore" "$state/restored"; do
+[ ! -e "$restore_lock" ] || flock -s -w 10 "$restore_lock" true
+for file in "$state_dir/restore" "$state_dir/restored"; do
   [ -f "$file" ] || continue
   printf 'record\t%s\n' "$(head -c 65536 -- "$file")"
   break
 done
-for folder in "$data/member" ${log:+"$log"}; do
-  if [ -L "$folder" ] || mountpoint -q -- "$folder"; then printf 'fixed\t%s\n' "$folder"; fi
+for directory in "$data_dir/member" ${wal_dir:+"$wal_dir"}; do
+  if [ -L "$directory" ] || mountpoint -q -- "$directory"; then printf 'fixed\t%s\n' "$directory"; fi
 done
-[ "$as" != false ] || exit 0
-for folder in "$data" ${log:+"${log%/*}"}; do
-  near=$folder
-  while [ ! -d "$near/" ]; do near=${near%/*}; done
-  as_owner test -w "$near/" || printf 'closed\t%s\n' "$folder"
+[ "$run_as" != false ] || exit 0
+for directory in "$data_dir" ${wal_dir:+"${wal_dir%/*}"}; do
+  nearest_dir=$directory
+  while [ ! -d "$nearest_dir/" ]; do nearest_dir=${nearest_dir%/*}; done
+  as_service_user test -w "$nearest_dir/" || printf 'closed\t%s\n' "$directory"
 done
-[ ! -d "$new" ] || printf 'left\t%s\n' "$(as_owner du -s -k -- "$new")"
+[ ! -d "$new_data_dir" ] || printf 'left\t%s\n' "$(as_service_user du -s -k -- "$new_data_dir")"

@@ -3,8 +3,8 @@
 
 set -e
 . lib/restore.sh
-take_turn
+lock_restore
 
 # Fail if the restore was rolled back while this script waited for the lock.
-[ "$1" != restore ] || [ -f "$fence" ] || is_committed || stop 23 "$fence is missing"
-write "$state/$1" "$2"
+[ "$1" != restore ] || [ -f "$block_drop_in" ] || is_committed || fail 23 "$block_drop_in is missing"
+write_file "$state_dir/$1" "$2"

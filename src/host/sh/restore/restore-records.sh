@@ -1,10 +1,10 @@
-# Prints the marker files of all unfinished restores on the host, one per line. Argument: the action's state
-# directory.
+# Prints the marker files of all unfinished restores on the host, one per line.
+# Argument: the parent of the services' state directories.
 
 . lib/path-checks.sh
 
 for file in "$1"/*/restore; do
   [ -f "$file" ] || continue
-  guard "${file%/*}"
+  require_private "${file%/*}"
   head -c 65536 -- "$file"
 done

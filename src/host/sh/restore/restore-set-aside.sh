@@ -5,12 +5,12 @@
 
 set -e
 . lib/restore.sh
-trust "$2"
-take_turn
+require_trusted_program "$2"
+lock_restore
 
-[ -f "$fence" ] || stop 23 "$fence is missing"
-database=$data/member/snap/db
-if as_owner test -r "$database"; then as_owner flock -w 5 "$database" true || stop 23 "a process still has $database open"; fi
-rename "$data/member" "$data/member.$1"
-[ -z "$log" ] || rename "$log" "$log.$1"
-as_owner timeout -k 1 "$3" "$2" --write-out=json snapshot status "$data/member.$1/snap/db" 2>/dev/null || :
+[ -f "$block_drop_in" ] || fail 23 "$block_drop_in is missing"
+database=$data_dir/member/snap/db
+if as_service_user test -r "$database"; then as_service_user flock -w 5 "$database" true || fail 23 "a process still has $database open"; fi
+rename_if_present "$data_dir/member" "$data_dir/member.$1"
+[ -z "$wal_dir" ] || rename_if_present "$wal_dir" "$wal_dir.$1"
+as_service_user timeout -k 1 "$3" "$2" --write-out=json snapshot status "$data_dir/member.$1/snap/db" 2>/dev/null || :

@@ -10,18 +10,18 @@
 set -e
 . lib/restore.sh
 . lib/hang-up.sh
-take_turn
+lock_restore
 
 # Fail if the restore was rolled back while this script waited for the lock.
-[ -f "$fence" ] || stop 23 "$fence is missing"
-pid=$(property "$service" MainPID)
+[ -f "$block_drop_in" ] || fail 23 "$block_drop_in is missing"
+pid=$(service_property "$service" MainPID)
 [ "$pid" != 0 ] || has_unit || exit 0
 (exec 9>&-; hang_up_once_closed "$pid")
 # Count only the time after etcd got SIGTERM. Units that depend on etcd stop first, with no time limit.
-rounds=0
+polls_since_sigterm=0
 until timeout 0.5 systemctl stop -- "$service.service"; do
   [ $? -eq 124 ] || exit 1
-  case $1,$(property "$service" SubState) in kill,*-sigterm) rounds=$((rounds + 1)) ;; esac
-  [ $rounds -lt 3 ] || systemctl kill --signal=KILL -- "$service.service" || :
+  case $1,$(service_property "$service" SubState) in kill,*-sigterm) polls_since_sigterm=$((polls_since_sigterm + 1)) ;; esac
+  [ $polls_since_sigterm -lt 3 ] || systemctl kill --signal=KILL -- "$service.service" || :
 done
-[ $rounds -lt 3 ] || systemctl reset-failed -- "$service.service" || :
+[ $polls_since_sigterm -lt 3 ] || systemctl reset-failed -- "$service.service" || :

@@ -1,20 +1,18 @@
 # Revokes leases in the temporary etcd that serves the restored data. A lease may expire meanwhile, so
 # failures are only printed, and the caller must check which leases remain.
-# Arguments: state directory, service, service user, data-dir, WAL directory or '', etcdctl, then the IDs in
-# hex.
+# Arguments: state directory, service, service user, data-dir, WAL directory or '', etcdctl, then hex IDs.
 
 . lib/restore.sh
 etcdctl=$1
 shift
-trust "$etcdctl"
+require_trusted_program "$etcdctl"
 
-read -r port <"$state/restore-port" || exit
-# Run 16 etcdctl processes at once: each takes only one lease, and requests that arrive together share a disk
-# write.
+read -r port <"$state_dir/restore-port" || exit
+# Run 16 etcdctl processes at once: each takes only one lease, and concurrent requests share a disk write.
 running=0
 for lease; do
-  as_owner timeout -k 1 35 "$etcdctl" --endpoints="https://127.0.0.1:$port" --cacert="$new/ca.pem" --cert="$new/certificate.pem" \
-    --key="$new/key.pem" --dial-timeout=30s --command-timeout=30s lease revoke -- "$lease" >/dev/null &
+  as_service_user timeout -k 1 35 "$etcdctl" --endpoints="https://127.0.0.1:$port" --cacert="$new_data_dir/ca.pem" --cert="$new_data_dir/certificate.pem" \
+    --key="$new_data_dir/key.pem" --dial-timeout=30s --command-timeout=30s lease revoke -- "$lease" >/dev/null &
   running=$((running + 1))
   [ $((running % 16)) -ne 0 ] || wait
 done

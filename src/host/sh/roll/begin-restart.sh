@@ -1,10 +1,10 @@
-# Records that a member is about to be restarted or its host rebooted, and prints the boot ID.
-# Arguments: state directory, service, `restart` or `reboot`.
+# Writes the progress file before a member is restarted or its host rebooted, and prints the boot ID.
+# Arguments: state directory, service, `restart` or `reboot`. Exits with 23 if a write fails.
 
 . lib/restart-progress.sh
-own_state "$state" || exit 23
+make_state_dir "$state_dir" || exit 23
 # Reload systemd if the unit has changed, so that the restart uses the files on disk, which the plan checked.
-[ "$(property "$service" NeedDaemonReload)" != yes ] || systemctl daemon-reload || exit 26
-durable_remove "$unwanted" || exit 23
-{ mark; echo open; [ "$operation" != reboot ] || running_services; } | durable_write "$note" || exit 23
+[ "$(service_property "$service" NeedDaemonReload)" != yes ] || systemctl daemon-reload || exit 26
+durable_remove "$ignore_file" || exit 23
+{ restart_fingerprint; echo open; [ "$operation" != reboot ] || running_services; } | durable_write "$progress_file" || exit 23
 echo "$boot_id"

@@ -1,5 +1,5 @@
-# Prints the boot ID, the state of the system and that of the service, a line each.
+# Prints three lines: the boot ID, systemd's system state, and the service's ActiveState.
 # Arguments: state directory, service, `restart` or `reboot`.
 
 . lib/restart-progress.sh
-printf '%s\n' "$boot_id" "$(systemctl is-system-running 2>/dev/null)" "$(property "$service" ActiveState 2>/dev/null)"
+printf '%s\n' "$boot_id" "$(systemctl is-system-running 2>/dev/null)" "$(service_property "$service" ActiveState 2>/dev/null)"

@@ -1,13 +1,12 @@
-# Removes the files that were uploaded for a member's next change. If that change is applied but unconfirmed,
-# leaves them for its rollback to remove.
-# Argument: state directory.
+# Deletes `next/` in the state directory, which holds the uploaded files for a member's next change. If that
+# change is installed but not yet confirmed, its rollback deletes them instead. Argument: state directory.
 
-state=$1
+state_dir=$1
 . lib/member-change.sh
 
-[ -d "$state/next" ] || exit 0
-own_state "$state" || exit 33
-! unconfirmed || exit 0
-take_lock
-! unconfirmed || exit 0
-durable_remove -r "$state/next" || exit 23
+[ -d "$state_dir/next" ] || exit 0
+make_state_dir "$state_dir" || exit 33
+! has_unconfirmed_change || exit 0
+lock_state_dir
+! has_unconfirmed_change || exit 0
+durable_remove -r "$state_dir/next" || exit 23

@@ -1,9 +1,9 @@
-# Confirms a change to a member and removes its rollback timer. Prints `confirmed`, `reverted`, or nothing if
-# no timer was set.
-# Arguments: state directory, rollback unit, unit directory, line for the journal or '', and the content of
-# the marker file for the member's unfinished step or ''.
+# Confirms a change to a member, so that it is no longer rolled back, and removes the rollback timer.
+# Arguments: state directory, rollback unit, unit directory, a line for the journal or '', and the content of
+# the marker file `turn` or ''. That file tells later runs that work remains on this member.
+# Prints `confirmed`, `reverted`, or nothing if no timer was set. Exits with 21 during a rollback.
 
-state=$1 revert=$2 units=$3 line=$4 turn=${5-}
+state_dir=$1 rollback_unit=$2 unit_dir=$3 journal_line=$4 turn_marker=${5-}
 . lib/member-change.sh
 . lib/journal.sh
 . lib/dependents.sh
@@ -12,30 +12,29 @@ state=$1 revert=$2 units=$3 line=$4 turn=${5-}
 # one: `restored`, which describes the latest snapshot restore, and `data-folders`, which lists the member's
 # former data directories. The change stays confirmed even if a file cannot be moved. If `data-folders` is
 # lost, `remove-old-data` assumes that old data in those directories belongs to another service, and keeps it.
-inherit_records() {
-  [ -f "$state/.done/hand-over" ] && IFS= read -r former <"$state/.done/hand-over" || return 0
-  [ "$former" != "${state##*/}" ] && [ "$(property "$former" LoadState)" = not-found ] || return 0
-  former=${state%/*}/$former
-  [ ! -f "$former/restored" ] || durable_rename "$former/restored" "$state/restored"
-  [ -f "$former/data-folders" ] || return 0
-  cat -- "$former/data-folders" >>"$state/data-folders" && flush_new "$state/data-folders" &&
-    durable_remove "$former/data-folders"
+move_records_after_rename() {
+  [ -f "$state_dir/.done/hand-over" ] && IFS= read -r old_service <"$state_dir/.done/hand-over" || return 0
+  [ "$old_service" != "${state_dir##*/}" ] && [ "$(service_property "$old_service" LoadState)" = not-found ] || return 0
+  old_state_dir=${state_dir%/*}/$old_service
+  [ ! -f "$old_state_dir/restored" ] || durable_rename "$old_state_dir/restored" "$state_dir/restored"
+  [ -f "$old_state_dir/data-folders" ] || return 0
+  cat -- "$old_state_dir/data-folders" >>"$state_dir/data-folders" && sync_new_file "$state_dir/data-folders" &&
+    durable_remove "$old_state_dir/data-folders"
 }
 
-[ -d "$state" ] || exit 0
-take_lock
-if unconfirmed; then
-  [ "$(outcome)" != reverting ] || exit 21
-  # Write the marker file of the member's unfinished step before confirming the change. Afterwards, nothing
-  # else shows that work remains on this member.
-  [ -z "$turn" ] || printf '%s\n' "$turn" | durable_write "$state/turn" || exit 23
-  end_change confirmed || exit 23
-  # Log the change in the systemd journal. Ignore a failure to log, because the change is already confirmed.
-  [ -z "$line" ] || journal "$line" || :
-  start_dependents "${state##*/}"
+[ -d "$state_dir" ] || exit 0
+lock_state_dir
+if has_unconfirmed_change; then
+  [ "$(read_outcome)" != reverting ] || exit 21
+  # Write the marker file first: after the confirmation, nothing else shows that work remains.
+  [ -z "$turn_marker" ] || printf '%s\n' "$turn_marker" | durable_write "$state_dir/turn" || exit 23
+  finish_change confirmed || exit 23
+  # Ignore a failure to log, because the change is already confirmed.
+  [ -z "$journal_line" ] || write_journal "$journal_line" || :
+  start_dependents "${state_dir##*/}"
 fi
-outcome
-[ "$(outcome)" = confirmed ] || exit 0
-inherit_records
-end_timer "$revert" "$units" detached
-durable_remove -r "$state/.done" "$state/next" "$state/renamed"
+read_outcome
+[ "$(read_outcome)" = confirmed ] || exit 0
+move_records_after_rename
+remove_rollback_timer "$rollback_unit" "$unit_dir" detached
+durable_remove -r "$state_dir/.done" "$state_dir/next" "$state_dir/renamed"

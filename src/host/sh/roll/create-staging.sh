@@ -1,10 +1,10 @@
-# Creates the empty directory `next/`, into which the files for a member's next change are uploaded. Only root
-# can read it. Argument: state directory.
+# Creates the empty, root-only directory `next/` in the state directory, into which the files for a member's
+# next change are uploaded. Also deletes the outcome of a finished earlier change. Argument: state directory.
 
-state=$1
+state_dir=$1
 . lib/member-change.sh
 
-take_lock
-set -- "$state/next"
-unconfirmed || set -- "$state/outcome" "$@"
-durable_remove -r "$@" && durable_mkdir "$state/next" 0700 || exit 23
+lock_state_dir
+set -- "$state_dir/next"
+has_unconfirmed_change || set -- "$state_dir/outcome" "$@"
+durable_remove -r "$@" && durable_mkdir "$state_dir/next" 0700 || exit 23

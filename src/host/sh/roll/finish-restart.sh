@@ -1,26 +1,25 @@
-# Finishes the `restart` or `reboot` of one member. Waits until the host's other services that ran before a
-# reboot are running again, then marks the member as done in the progress file that lib/restart-progress.sh describes.
-# Prints `UNIT<TAB>STATE` for each of those services that is not running. STATE is `ended` if the service is
-# not expected to run. If any other service is still down, the member is not marked as done, so that the next
-# run checks the services again.
+# Finishes the `restart` or `reboot` of one member: waits for the other services that ran before a reboot,
+# then marks the member as done in the progress file (lib/restart-progress.sh). If a service is still down,
+# the member is not marked as done, so that the next run checks the services again.
 # Arguments: state directory, service, `restart` or `reboot`, and the seconds to wait.
+# Prints `UNIT<TAB>STATE` for each service that is not running. The state `ended` means that this is expected.
 
 . lib/restart-progress.sh
-end=$(($(date +%s) + $1))
-guard "$state"
-[ -f "$note" ] || exit 0
+deadline=$(($(date +%s) + $1))
+require_private "$state_dir"
+[ -f "$progress_file" ] || exit 0
 
-is_over=yes
+all_recovered=yes
 {
-  read -r before
+  read -r fingerprint
   read -r _
   while read -r unit kind; do
-    now=ended
-    while [ "$kind" != transient ] && now=$(state_of "$unit" "$kind") && [ "$(date +%s)" -lt $end ]; do
-      case $now in activating | inactive) sleep 0.5 ;; *) break ;; esac
+    unit_state=ended
+    while [ "$kind" != transient ] && unit_state=$(state_after_reboot "$unit" "$kind") && [ "$(date +%s)" -lt $deadline ]; do
+      case $unit_state in activating | inactive) sleep 0.5 ;; *) break ;; esac
     done
-    [ "$now" = active ] || printf '%s\t%s\n' "$unit" "$now"
-    case $now in active | ended) ;; *) is_over=no ;; esac
+    [ "$unit_state" = active ] || printf '%s\t%s\n' "$unit" "$unit_state"
+    case $unit_state in active | ended) ;; *) all_recovered=no ;; esac
   done
-} <"$note"
-[ $is_over = no ] || echo "$before" | durable_write "$note" || exit 23
+} <"$progress_file"
+[ $all_recovered = no ] || echo "$fingerprint" | durable_write "$progress_file" || exit 23

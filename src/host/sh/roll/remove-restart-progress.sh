@@ -1,6 +1,6 @@
-# Deletes the marker file of a member's restart or reboot.
+# Deletes the progress file of a member's restart or reboot (lib/restart-progress.sh).
 # Arguments: state directory, service, `restart` or `reboot`.
 
 . lib/restart-progress.sh
-guard "$state"
-durable_remove "$note" "$note.part" "$unwanted"
+require_private "$state_dir"
+durable_remove "$progress_file" "$progress_file.part" "$ignore_file"

@@ -1,24 +1,24 @@
-# Rolls a change back now, and prints the outcome, or nothing if no timer was set. The rollback runs in the
-# same systemd unit that the timer starts, so it survives a lost connection and never runs twice at once.
+# Rolls back a member's unconfirmed change without waiting for the rollback timer. It starts the same systemd
+# unit as the timer does, so the rollback survives a lost connection and never runs twice at once.
 # Arguments: state directory, rollback unit, unit directory, service.
+# Prints `reverted`, `confirmed`, or nothing if no timer was set. Exits with 21 if the rollback fails.
 
-state=$1 revert=$2 units=$3 service=$4
+state_dir=$1 rollback_unit=$2 unit_dir=$3 service=$4
 . lib/member-change.sh
 
-guard "$state" "$units"
-# If the member's data is being moved, wait for that without a timeout: the copy can take long, and may still
-# succeed.
-{ [ ! -f "$state/next/moves" ] && [ ! -f "$state/previous/moves" ]; } || flock "${state%/*}/.${state##*/}.lock" true
-if unconfirmed; then
+require_private "$state_dir" "$unit_dir"
+# Wait without a timeout for a data move, which holds the lock: a long copy may still succeed.
+{ [ ! -f "$state_dir/next/moves" ] && [ ! -f "$state_dir/previous/moves" ]; } || flock "${state_dir%/*}/.${state_dir##*/}.lock" true
+if has_unconfirmed_change; then
   # Run the rollback script directly if its unit file is empty, which systemd treats as masked. A power loss
   # could cause that under earlier releases.
-  if [ -s "$units/$revert.service" ]; then systemctl start -- "$revert.service" 2>/dev/null
-  else sh "$state/previous/revert" >/dev/null
+  if [ -s "$unit_dir/$rollback_unit.service" ]; then systemctl start -- "$rollback_unit.service" 2>/dev/null
+  else sh "$state_dir/previous/revert" >/dev/null
   fi
-  ! unconfirmed || { journalctl --no-pager --quiet --output=cat --lines=5 --unit="$revert.service" >&2; exit 21; }
+  ! has_unconfirmed_change || { journalctl --no-pager --quiet --output=cat --lines=5 --unit="$rollback_unit.service" >&2; exit 21; }
 fi
-[ -d "$state" ] || exit 0
-take_lock
-end_timer "$revert" "$units"
-outcome
-[ "$(outcome)" != reverted ] || await_restart "$(serving "$service" "$state")" "$(tail -n +2 -- "$state/outcome")"
+[ -d "$state_dir" ] || exit 0
+lock_state_dir
+remove_rollback_timer "$rollback_unit" "$unit_dir"
+read_outcome
+[ "$(read_outcome)" != reverted ] || await_restart "$(current_service "$service" "$state_dir")" "$(tail -n +2 -- "$state_dir/outcome")"

@@ -1,97 +1,97 @@
-# Backs up a member's files and starts a timer that restores them unless the run confirms its change in time.
-# Prints the service's current PID.
-# Arguments: state directory, service, rollback unit, seconds, bin-dir, name of the release directory in it,
-# unit directory, rollback script, then NAME PATH for each file.
-# The rollback script is an argument because stdin ends early if the client dies, which would truncate it.
+# Backs up a member's files to `previous/` in the state directory, and starts a systemd timer that restores
+# them unless confirm-change.sh runs in time. Prints the service's current PID.
+# Arguments: state directory, service, name of the rollback unit, seconds, bin-dir, name of its subdirectory
+# of releases, unit directory, the text of rollback.sh, then NAME PATH for each file. That text is an argument
+# because stdin would be truncated if the SSH client died.
+# Exit codes: 21 a rollback is in progress, 22 systemd failed, 23 no systemd-run, 24 a write failed.
 
-state=$1 service=$2 revert=$3 seconds=$4 bin=$5 store=$6 units=$7 script=$8
+state_dir=$1 service=$2 rollback_unit=$3 seconds=$4 bin_dir=$5 releases_name=$6 unit_dir=$7 rollback_script=$8
 shift 8
 . lib/member-change.sh
 . lib/keep-binary.sh
 
-command -v systemd-run >/dev/null || stop 23 'systemd-run'
-take_lock
-running=$(serving "$service" "$state")
-main_process "$running"
-guard "$units" "$bin" "$bin/$store"
-guard_files() { while [ $# -ge 2 ]; do guard "${2%/*}/"; shift 2; done; }
-guard_files "$@"
-made=no
-undo() {
-  [ $made = no ] || { end_timer "$revert" "$units"; durable_remove -r "$state/previous"; }
-  durable_remove -r "$state/.previous"
+command -v systemd-run >/dev/null || fail 23 'systemd-run'
+lock_state_dir
+running_service=$(current_service "$service" "$state_dir")
+read_main_process "$running_service"
+require_private "$unit_dir" "$bin_dir" "$bin_dir/$releases_name"
+require_private_parents() { while [ $# -ge 2 ]; do require_private "${2%/*}/"; shift 2; done; }
+require_private_parents "$@"
+created_backup=no
+clean_up_and_exit() {
+  [ $created_backup = no ] || { remove_rollback_timer "$rollback_unit" "$unit_dir"; durable_remove -r "$state_dir/previous"; }
+  durable_remove -r "$state_dir/.previous"
   exit "$1"
 }
 
-# Backs up the symlinks to etcd's binaries, the given files and the rollback script, and renames the finished
-# copy to `previous/`.
-keep() {
-  durable_remove -r "$state/.previous" "$state/.done" "$state/outcome" && mkdir -m 0700 -- "$copy" || return 1
+# Copies etcd's symlinks, the given files and the rollback script, then renames the copy to `previous/`.
+back_up_files() {
+  durable_remove -r "$state_dir/.previous" "$state_dir/.done" "$state_dir/outcome" && mkdir -m 0700 -- "$new_backup" || return 1
   for tool in etcd etcdctl etcdutl; do
-    if [ -L "$bin/$tool" ]; then readlink -- "$bin/$tool" >"$copy/link-$tool" || return 1
-    elif [ -f "$bin/$tool" ]; then
-      keep_binary "$bin/$tool" "$bin/$store" && echo "$store/replaced/$tool" >"$copy/link-$tool" || return 1
+    if [ -L "$bin_dir/$tool" ]; then readlink -- "$bin_dir/$tool" >"$new_backup/link-$tool" || return 1
+    elif [ -f "$bin_dir/$tool" ]; then
+      back_up_binary "$bin_dir/$tool" "$bin_dir/$releases_name" &&
+        echo "$releases_name/replaced/$tool" >"$new_backup/link-$tool" || return 1
     fi
   done
   while [ $# -ge 2 ]; do
-    [ ! -f "$2" ] || cp -p -- "$2" "$copy/$1" || return 1
-    printf '%s\t%s\n' "$1" "$2" >>"$copy/files" || return 1
+    [ ! -f "$2" ] || cp -p -- "$2" "$new_backup/$1" || return 1
+    printf '%s\t%s\n' "$1" "$2" >>"$new_backup/files" || return 1
     shift 2
   done
-  printf '%s' "$script" >"$copy/revert" && printf '%s\n' "$service" "$bin" "$units" "$since" >"$copy/places" || return 1
-  flush "$copy"/* "$copy" && made=yes && durable_rename "$copy" "$state/previous"
+  printf '%s' "$rollback_script" >"$new_backup/revert" &&
+    printf '%s\n' "$service" "$bin_dir" "$unit_dir" "$start_time" >"$new_backup/places" || return 1
+  sync_paths "$new_backup"/* "$new_backup" && created_backup=yes && durable_rename "$new_backup" "$state_dir/previous"
 }
-# Succeeds if systemd has definitely loaded the current files of a service. systemd compares only modification
-# times, so it misses a file that was moved or copied in with an older time.
-is_loaded() (
-  shown=$(systemctl show -p NeedDaemonReload,FragmentPath,DropInPaths -- "$1.service") || exit
-  case $shown in *NeedDaemonReload=no*) ;; *) exit 1 ;; esac
+# Succeeds if systemd has definitely loaded the current files of a service. systemd compares only mtimes, so
+# it misses a file that was moved or copied in with an old mtime. The ctime of such a file is newer.
+is_unit_current() (
+  properties=$(systemctl show -p NeedDaemonReload,FragmentPath,DropInPaths -- "$1.service") || exit
+  case $properties in *NeedDaemonReload=no*) ;; *) exit 1 ;; esac
   set -f
   set --
-  for word in $shown; do
-    case $word in NeedDaemonReload=* | DropInPaths=) ;; *) set -- "$@" "${word#*Path*=}" ;; esac
+  for field in $properties; do
+    case $field in NeedDaemonReload=* | DropInPaths=) ;; *) set -- "$@" "${field#*Path*=}" ;; esac
   done
-  ages=$(stat -L -c '%Z-%Y' -- "$@" 2>/dev/null) || exit
-  # shellcheck disable=SC2004 # the text is a subtraction
-  for age in $ages; do [ $(($age)) -le 1 ] || exit; done
+  time_differences=$(stat -L -c '%Z-%Y' -- "$@" 2>/dev/null) || exit
+  # shellcheck disable=SC2004 # the variable holds the expression CTIME-MTIME
+  for difference in $time_differences; do [ $(($difference)) -le 1 ] || exit; done
 )
-copy=$state/.previous
-if unconfirmed; then
-  [ "$(outcome)" != reverting ] || stop 21 ''
-  durable_remove "$state/outcome"
+new_backup=$state_dir/.previous
+if has_unconfirmed_change; then
+  [ "$(read_outcome)" != reverting ] || fail 21 ''
+  durable_remove "$state_dir/outcome"
 fi
-end_timer "$revert" "$units"
+remove_rollback_timer "$rollback_unit" "$unit_dir"
 
 # The restart must use the unit on disk. Reload before writing the rollback unit, so that no target references
 # that unit and systemd can unload it without another reload.
-is_loaded "$service" || systemctl daemon-reload &
-reloading=$!
-# Keep an existing backup of the member's files: a rollback must restore the state before the first
-# unconfirmed change.
-unconfirmed || keep "$@" || undo 24
-wait $reloading || undo 22
+is_unit_current "$service" || systemctl daemon-reload &
+reload_pid=$!
+# Keep an existing backup: a rollback must restore the state before the first unconfirmed change.
+has_unconfirmed_change || back_up_files "$@" || clean_up_and_exit 24
+wait $reload_pid || clean_up_and_exit 22
 
 # If five attempts at the rollback fail, a second unit keeps retrying in the background, so that etcd's start
 # at boot is not blocked.
-again="systemd-run --quiet --unit=$revert-again --property=SyslogIdentifier=etcd-deploy"
-again="$again /bin/sh -c \"while [ -e $state/previous/revert ]; do sleep 5; /bin/sh $state/previous/revert; done\""
-# The rollback unit also runs at boot, because a reboot cancels the timer and would leave the change
-# unconfirmed forever.
+retry_command="systemd-run --quiet --unit=$rollback_unit-again --property=SyslogIdentifier=etcd-deploy"
+retry_command="$retry_command /bin/sh -c \"while [ -e $state_dir/previous/revert ]; do sleep 5; /bin/sh $state_dir/previous/revert; done\""
+# The rollback unit also runs at boot: a reboot cancels the timer, and the change would stay unconfirmed.
 umask 022
 printf '%s\n' '[Unit]' \
   "Description=Take the unconfirmed change of $service by etcd-deploy back" \
-  "ConditionPathExists=$state/previous/revert" \
+  "ConditionPathExists=$state_dir/previous/revert" \
   "Before=$service.service" \
   '' '[Service]' Type=oneshot SyslogIdentifier=etcd-deploy \
-  "ExecStart=/bin/sh -c 'for try in 1 2 3 4 5; do /bin/sh $state/previous/revert && exit 0; sleep 3; done; $again; exit 1'" |
-  durable_write "$units/$revert.service" || undo 24
-link=$units/multi-user.target.wants/$revert.service
-{ durable_mkdir "${link%/*}" && ln -s -f -T -- "$units/$revert.service" "$link" && flush_names "$link"; } || undo 24
-start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$revert"; }
+  "ExecStart=/bin/sh -c 'for try in 1 2 3 4 5; do /bin/sh $state_dir/previous/revert && exit 0; sleep 3; done; $retry_command; exit 1'" |
+  durable_write "$unit_dir/$rollback_unit.service" || clean_up_and_exit 24
+link=$unit_dir/multi-user.target.wants/$rollback_unit.service
+{ durable_mkdir "${link%/*}" && ln -s -f -T -- "$unit_dir/$rollback_unit.service" "$link" && sync_parents "$link"; } || clean_up_and_exit 24
+start_timer() { systemd-run --quiet --on-active="$seconds" --timer-property=AccuracySec=100ms --unit="$rollback_unit"; }
 # If the timer does not start, reload systemd and retry. systemd detects a new unit by its directory's mtime,
 # which may not change if timestamps are coarse.
 start_timer 2>/dev/null || {
-  systemctl reset-failed -- "$revert.timer" 2>/dev/null
+  systemctl reset-failed -- "$rollback_unit.timer" 2>/dev/null
   systemctl daemon-reload && start_timer
-} || undo 22
+} || clean_up_and_exit 22
 echo "$pid"

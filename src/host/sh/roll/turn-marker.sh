@@ -1,5 +1,5 @@
-# Writes or deletes the marker file of a member whose step in a rolling operation is unfinished.
-# Arguments: the text of the file, or '' to delete it, then its paths.
+# Writes or deletes the marker file `turn`, which tells later runs that a rolling operation has not finished
+# with a member. Arguments: the text of the file, or '' to delete it, then its paths.
 
 . lib/path-checks.sh
 . lib/durable.sh
@@ -8,7 +8,7 @@ text=$1
 shift
 
 for file; do
-  if [ -n "$text" ]; then own_state "${file%/*}" && printf '%s\n' "$text" | durable_write "$file" || exit 23
-  elif [ -d "${file%/*}" ]; then guard "${file%/*}" && durable_remove "$file" "$file.part" || exit 23
+  if [ -n "$text" ]; then make_state_dir "${file%/*}" && printf '%s\n' "$text" | durable_write "$file" || exit 23
+  elif [ -d "${file%/*}" ]; then require_private "${file%/*}" && durable_remove "$file" "$file.part" || exit 23
   fi
 done

@@ -1,21 +1,21 @@
-# Prints how an unconfirmed change has affected the member's process:
+# Prints how a change that was neither confirmed nor rolled back has affected the member's process:
 # - `same-process`: no files were replaced yet, or the process from before the change is still running
-# - `started`: the member was stopped before the change, which only replaces its certificates
-# - nothing: any other case The fourth line of the backup's file `places` is the start time of the old
-#   process, or 0 if none ran.
+# - `started`: the member was stopped before the change, and the change replaces only its certificates
+# - nothing in any other case
 # Arguments: state directory, service.
 
-state=$1 service=$2
+state_dir=$1 service=$2
 . lib/member-change.sh
 
-unconfirmed && [ -z "$(outcome)" ] || exit 0
-[ -e "$state/previous/swapped" ] || { echo same-process; exit 0; }
-before=$(sed -n 4p -- "$state/previous/places")
-case $before in
+has_unconfirmed_change && [ -z "$(read_outcome)" ] || exit 0
+[ -e "$state_dir/previous/swapped" ] || { echo same-process; exit 0; }
+# The fourth line of `places` is the start time of the old process, or 0 if none was running.
+start_before_change=$(sed -n 4p -- "$state_dir/previous/places")
+case $start_before_change in
   '') ;;
   0)
-    { [ ! -f "$state/next/etcd.pem" ] && [ ! -f "$state/next/pairs" ]; } || [ -f "$state/next/unit" ] ||
-      [ -f "$state/next/ca.pem" ] || [ -f "$state/next/release" ] || echo started
+    { [ ! -f "$state_dir/next/etcd.pem" ] && [ ! -f "$state_dir/next/pairs" ]; } || [ -f "$state_dir/next/unit" ] ||
+      [ -f "$state_dir/next/ca.pem" ] || [ -f "$state_dir/next/release" ] || echo started
     ;;
-  *) [ "$(started "$(serving "$service" "$state")")" != "$before" ] || echo same-process ;;
+  *) [ "$(main_start_time "$(current_service "$service" "$state_dir")")" != "$start_before_change" ] || echo same-process ;;
 esac

@@ -1,4 +1,4 @@
 # Writes a line to the host's journal. Argument: the line.
 
 . lib/journal.sh
-journal "$1"
+write_journal "$1"

@@ -6,18 +6,18 @@
 
 . lib/property.sh
 
-began=$(date +%s)
-while waited=$(($(date +%s) - began)) && [ $waited -lt "$2" ]; do
-  case $(property "$1" SubState) in
+start_time=$(date +%s)
+while waited=$(($(date +%s) - start_time)) && [ $waited -lt "$2" ]; do
+  case $(service_property "$1" SubState) in
     start* | running)
-      case $(journalctl --quiet --output=cat "_SYSTEMD_INVOCATION_ID=$(property "$1" InvocationID)" 2>/dev/null) in
+      case $(journalctl --quiet --output=cat "_SYSTEMD_INVOCATION_ID=$(service_property "$1" InvocationID)" 2>/dev/null) in
         *'starting etcd server'* | *'starting server...'*) break ;;
         *'"level":"info"'* | *' I | '*) ;;
         *) [ $waited -lt 5 ] || break ;;
       esac ;;
     auto-restart*) break ;;
     # Keep waiting if a start is queued, or has begun since the service's state was read.
-    *) case $(property "$1" Job),$(property "$1" ActiveState) in [1-9]* | *,activ*) ;; *) break ;; esac ;;
+    *) case $(service_property "$1" Job),$(service_property "$1" ActiveState) in [1-9]* | *,activ*) ;; *) break ;; esac ;;
   esac
   sleep 0.1
 done

@@ -1,8 +1,8 @@
 # Deletes the marker files that list the dependent units of a service that stays stopped.
 # Arguments: state directory, service.
 
-state=$1
+state_dir=$1
 . lib/dependents.sh
 
-guard "$state"
-forget_dependents "$2" && durable_remove "$_note-down"
+require_private "$state_dir"
+forget_dependents "$2" && durable_remove "$dependents_file-down"

@@ -4,43 +4,43 @@
 # Arguments: state directory, service, seconds to wait, then the units to wait for. Units that have been
 # deleted, or that somebody else stopped, are skipped.
 
-state=$1 service=$2 end=$(($(date +%s) + $3))
+state_dir=$1 service=$2 deadline=$(($(date +%s) + $3))
 shift 3
 . lib/dependents.sh
 . lib/property.sh
 
-guard "$state"
-[ "$(property "$service" ActiveState)" = active ] || exit 0
+require_private "$state_dir"
+[ "$(service_property "$service" ActiveState)" = active ] || exit 0
 start_dependents "$service"
-find_note "$service"
+set_dependents_file "$service"
 # The list of dependent units is renamed once etcd is active, which may be at any moment. Read the old name
 # before the new one, so that it is not missed.
-noted=$(cat -- "$_note" "$_note-started" 2>/dev/null)
-down=$(down_dependents "$service")
-is_among() { printf '%s\n' "$2" | cut -d' ' -f1 | grep -q -x -F -e "$1"; }
+recorded=$(cat -- "$dependents_file" "$dependents_file-started" 2>/dev/null)
+failed_units=$(failed_dependents "$service")
+is_listed_in() { printf '%s\n' "$2" | cut -d' ' -f1 | grep -q -x -F -e "$1"; }
 # Start all units before waiting for any, because they share one timeout.
 for unit; do
-  if is_among "$unit" "$down" && ! is_among "$unit" "$noted"; then start_dependent "$unit"; fi
+  if is_listed_in "$unit" "$failed_units" && ! is_listed_in "$unit" "$recorded"; then start_dependent "$unit"; fi
 done
 for unit; do
-  is_among "$unit" "$noted" || is_among "$unit" "$down" || continue
+  is_listed_in "$unit" "$recorded" || is_listed_in "$unit" "$failed_units" || continue
   [ "$(systemctl show -p LoadState -- "$unit")" != LoadState=not-found ] || continue
   # A unit that exits at once is briefly active, so require the same state in two consecutive polls.
-  before=
+  previous_state=
   while :; do
-    now=$(systemctl show -p ActiveState -- "$unit") job=$(systemctl show -p Job -- "$unit")
-    case $now,$job in ActiveState=activating,* | *,Job=[1-9]*) before= ;; "$before") break ;; *) before=$now,$job ;; esac
-    [ "$(date +%s)" -lt $end ] || break
+    current_state=$(systemctl show -p ActiveState -- "$unit") job=$(systemctl show -p Job -- "$unit")
+    case $current_state,$job in ActiveState=activating,* | *,Job=[1-9]*) previous_state= ;; "$previous_state") break ;; *) previous_state=$current_state,$job ;; esac
+    [ "$(date +%s)" -lt $deadline ] || break
     sleep 0.2
   done
-  printf '%s\t%s\n' "$unit" "${now#*=}"
-  down=$(
-    printf '%s\n' "$down" | while read -r one was; do
-      case $one in '' | "$unit") ;; *) printf '%s %s\n' "$one" "$was" ;; esac
+  printf '%s\t%s\n' "$unit" "${current_state#*=}"
+  failed_units=$(
+    printf '%s\n' "$failed_units" | while read -r failed_unit failed_state; do
+      case $failed_unit in '' | "$unit") ;; *) printf '%s %s\n' "$failed_unit" "$failed_state" ;; esac
     done
-    case ${now#*=} in active | reloading) ;; *) printf '%s %s\n' "$unit" "${now#*=}" ;; esac
+    case ${current_state#*=} in active | reloading) ;; *) printf '%s %s\n' "$unit" "${current_state#*=}" ;; esac
   )
 done
-if [ -z "$down" ]; then durable_remove "$_note-down"
-else printf '%s\n' "$down" | durable_write "$_note-down"; fi
+if [ -z "$failed_units" ]; then durable_remove "$dependents_file-down"
+else printf '%s\n' "$failed_units" | durable_write "$dependents_file-down"; fi
 forget_dependents "$service"

@@ -3,12 +3,12 @@
 
 . lib/show-service.sh
 
-tick() { read -r now _ </proc/uptime && now=${now%.*}${now#*.}; }
-tick || now=0
-end=$((now + ${2:-0}))
+read_uptime() { read -r now _ </proc/uptime && now=${now%.*}${now#*.}; }
+read_uptime || now=0
+deadline=$((now + ${2:-0}))
 while :; do
-  shown=$(show_service "$1") || exit
-  case $shown in *SubState=start*) { tick && [ "$now" -lt "$end" ]; } || break ;; *) break ;; esac
+  properties=$(show_service "$1") || exit
+  case $properties in *SubState=start*) { read_uptime && [ "$now" -lt "$deadline" ]; } || break ;; *) break ;; esac
   sleep 0.05
 done
-printf '%s\n' "$shown"
+printf '%s\n' "$properties"

@@ -1,6 +1,4 @@
-# Enables and starts a service, and waits up to a second for the port to open, if one is given. systemd loads
-# a new unit by itself. A reload takes some hundred milliseconds, so it is done only if the loaded unit is
-# stale. reset-failed lifts the limit on failed starts.
+# Enables and starts a service. If a port is given, waits up to a second for it to open.
 # Arguments: service, optional port.
 
 set -e
@@ -9,10 +7,12 @@ set -e
 
 allow_start "$1"
 durable_enable "$1" --no-reload
+# systemd loads a new unit by itself. A reload takes hundreds of milliseconds, so reload only a stale unit.
 case $(systemctl show -p LoadState,NeedDaemonReload -- "$1.service") in
   *LoadState=loaded*NeedDaemonReload=no* | *NeedDaemonReload=no*LoadState=loaded*) ;;
   *) systemctl daemon-reload ;;
 esac
+# Lift systemd's limit on failed starts.
 systemctl reset-failed -- "$1.service" 2>/dev/null || :
 systemctl restart --no-block -- "$1.service"
 start_dependents "$1"
@@ -22,4 +22,4 @@ start_dependents "$1"
 # port before it asks its peers whether this member was already bootstrapped.
 . lib/listens.sh
 waited=0
-until listens "$2" || [ $waited -ge 50 ]; do waited=$((waited + 1)); sleep 0.02; done
+until is_listening "$2" || [ $waited -ge 50 ]; do waited=$((waited + 1)); sleep 0.02; done

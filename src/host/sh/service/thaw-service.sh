@@ -2,12 +2,12 @@
 
 . lib/property.sh
 . lib/thaw.sh
-pid=$(property "$1" MainPID)
-suspension_of "$pid" || exit 0
+pid=$(service_property "$1" MainPID)
+is_suspended "$pid" || exit 0
 thaw_cgroups "$1" "$(each_freezer "$pid" printf '%s\n')"
 kill -s CONT "$pid"
 for _ in 1 2 3 4 5; do
-  suspension_of "$pid" || exit 0
+  is_suspended "$pid" || exit 0
   sleep 0.2
 done
 echo "process $pid is still suspended; its slice may be frozen" >&2

@@ -1,58 +1,58 @@
-# Prints the health signals that need disk access. Each part ends with a `read` row, so that a hung disk is
-# not mistaken for a passed check.
-# host-signals.sh puts this text between single quotes, so the code must contain none.
-# Arguments: PID or 0, `container` or nothing, data directory, WAL directory, unit file, binary, then
-# the files that etcd reads.
+# Prints the health signals that need disk access: missing and inaccessible files, disk usage, and data files
+# that etcd would not find again. Each check ends with a `read` row, so that a hung disk is not mistaken for a
+# passed check. inspect/host-signals.sh puts this code between single quotes, so the code must contain none.
+# Arguments: PID or 0, `container` or '', data-dir, WAL directory, unit file, binary, then etcd's other files.
 
-pid=$1 container=$2 data=$3 wal=$4
+pid=$1 container=$2 data_dir=$3 wal_dir=$4
 shift 4
-row() { printf "%s\t%s\t%s\t%s\n" "$1" "${2-}" "${3-}" "${4-}"; }
+print_row() { printf "%s\t%s\t%s\t%s\n" "$1" "${2-}" "${3-}" "${4-}"; }
 
-# Sets `$seen` to the path in the mount namespace of etcd, which differs in a sandbox or container.
-see() {
-  case $pid,$1 in 0,*) seen=$1 ;; *,/*) seen=/proc/$pid/root$1 ;; *) seen=/proc/$pid/cwd/$1 ;; esac
+# Sets `$resolved` to the path in the mount namespace of etcd, which differs in a sandbox or container.
+resolve() {
+  case $pid,$1 in 0,*) resolved=$1 ;; *,/*) resolved=/proc/$pid/root$1 ;; *) resolved=/proc/$pid/cwd/$1 ;; esac
 }
 
-# Sets `$seen` to a path as etcd sees it, but fails if the result would be unreliable: a symlink in a
+# Sets `$resolved` to a path as etcd sees it, but fails if the result would be unreliable: a symlink in a
 # container may resolve on the host, and NFS may deny access to root.
-reach() {
-  part=$1
-  while [ -n "$part" ]; do
-    see "$part"
-    if [ -n "$container" ] && [ -L "$seen" ]; then return 1; fi
-    if [ -d "$seen" ] && [ ! -x "$seen" ]; then return 1; fi
-    case $part in */*) part=${part%/*} ;; *) break ;; esac
+resolve_reliably() {
+  ancestor=$1
+  while [ -n "$ancestor" ]; do
+    resolve "$ancestor"
+    if [ -n "$container" ] && [ -L "$resolved" ]; then return 1; fi
+    if [ -d "$resolved" ] && [ ! -x "$resolved" ]; then return 1; fi
+    case $ancestor in */*) ancestor=${ancestor%/*} ;; *) break ;; esac
   done
-  see "$1"
+  resolve "$1"
 }
 
 for file; do
-  case $file in /*) [ -e "$file" ] || ! reach "$file" || [ -e "$seen" ] || row missing "$file" ;; esac
+  case $file in /*) [ -e "$file" ] || ! resolve_reliably "$file" || [ -e "$resolved" ] || print_row missing "$file" ;; esac
 done
-# Report a data directory that etcd definitely cannot write to, and a file that it cannot read: etcd has no
-# capabilities, and only another user has that permission. Skip the owner 65534, which NFS shows for any user
-# that it cannot map.
+# Report a data directory that etcd definitely cannot write to (`foreign`), and a file that it cannot read.
+# That is certain only if etcd has no capabilities and the mode grants the access only to another owner. Skip
+# the owner 65534, which NFS shows for any user that it cannot map.
 uid=0
 while read -r key value _; do
   case $key,$value in Uid:,*) uid=$value ;; CapEff:,*[!0]*) uid=0 ;; esac
 done 2>/dev/null <"/proc/$pid/status"
 if [ "$uid" != 0 ] && [ -z "$container" ]; then
+  # Drop the unit file and the binary from "$@", then replace the other paths with their resolved forms.
   shift 2
   count=$#
-  for path in "$data/member/snap" "$wal" "$@"; do see "$path"; set -- "$@" "$seen"; done
+  for path in "$data_dir/member/snap" "$wal_dir" "$@"; do resolve "$path"; set -- "$@" "$resolved"; done
   shift "$count"
-  stat -L -c "%u %a %n" -- "$@" | while read -r owner mode seen; do
+  stat -L -c "%u %a %n" -- "$@" | while read -r owner mode resolved; do
     case $owner in "$uid" | 65534) continue ;; esac
-    path=${seen#"/proc/$pid/root"}
+    path=${resolved#"/proc/$pid/root"}
     path=${path#"/proc/$pid/cwd/"}
-    if [ -d "$seen" ]; then
-      case $mode in *[0145][0145]) row foreign "$path" "$uid" ;; esac
+    if [ -d "$resolved" ]; then
+      case $mode in *[0145][0145]) print_row foreign "$path" "$uid" ;; esac
     else
-      case $mode in *[0-3][0-3]) row unreadable "$path" "$uid" ;; esac
+      case $mode in *[0-3][0-3]) print_row unreadable "$path" "$uid" ;; esac
     fi
   done
 fi
-row read files
+print_row read files
 
 is_read_only() {
   while read -r key id; do
@@ -60,54 +60,55 @@ is_read_only() {
   done 9<"$1" </proc/self/fdinfo/9
   grep -q -s -E "^$id .* ro([ ,]|\$)" /proc/self/mountinfo "/proc/$pid/mountinfo"
 }
-disk() {
-  figures=""
-  if reach "$2" && [ -d "$seen" ]; then
-    if [ ! -w "$seen" ] && is_read_only "$seen"; then mode=ro; else mode=rw; fi
-    figures="$mode $(stat -f -c "%S %b %a %c %d" -- "$seen")"
-  fi
-  # A full or read-only disk causes a crash loop, so etcd may have exited since its PID was read.
-  if [ "$pid" != 0 ] && [ -z "$container" ] && [ ! -e "/proc/$pid/root" ]; then
-    pid=0
-    disk "$@"
-  elif [ -n "$figures" ]; then
-    row disk "$1" "$figures" "$2"
-  fi
+# Prints `ro` or `rw`, the block size, total and free blocks, and total and free inodes of a directory.
+disk_usage() {
+  resolve_reliably "$1" && [ -d "$resolved" ] || return 0
+  if [ ! -w "$resolved" ] && is_read_only "$resolved"; then printf "ro "; else printf "rw "; fi
+  stat -f -c "%S %b %a %c %d" -- "$resolved"
 }
-disk data "$data"
-disk wal "$wal"
-row read disks
+has_service_exited() { [ "$pid" != 0 ] && [ -z "$container" ] && [ ! -e "/proc/$pid/root" ]; }
+report_disk() { # LABEL DIRECTORY
+  usage=$(disk_usage "$2")
+  # A full or read-only disk causes a crash loop, so etcd may have exited since its PID was read. In that
+  # case, measure the path on the host instead.
+  if has_service_exited; then usage=$(pid=0; disk_usage "$2"); fi
+  [ -z "$usage" ] || print_row disk "$1" "$usage" "$2"
+}
+report_disk data "$data_dir"
+report_disk wal "$wal_dir"
+print_row read disks
 
-# Prints `lost KIND PATH TARGET` for each database or WAL file (KIND) that etcd has open as TARGET, but would not
-# find at PATH after a restart. Fails if the process has no database or WAL file open at all.
+# Prints `lost KIND PATH TARGET` for each database or WAL file (KIND) that etcd has open as TARGET, but would
+# not find at PATH after a restart. Fails if the process has no database or WAL file open at all.
 lost_files() {
-  database=$data/member/snap/db
-  reach "$database" && reach "$wal" || return 1
+  database=$data_dir/member/snap/db
+  resolve_reliably "$database" && resolve_reliably "$wal_dir" || return 1
   # shellcheck disable=SC2010 # one process for all links
   ls -l "/proc/$pid/fd" | grep -E "/snap/db[^/]*\$|/[0-9a-f]{16}-[0-9a-f]{16}\.wal[^/]*\$" | {
-    fd="" stale="" current=""
+    fd="" stale_database="" has_current_database=""
     while IFS= read -r line; do
       target=${line#* -> } fd=${line%% -> *}
       name=${target##*/} fd=/proc/$pid/fd/${fd##* }
       case $name in
         db.tmp* | *.broken) ;;
-        db*) see "$database"; if [ "$fd" -ef "$seen" ]; then current=yes; else stale=$target; fi ;;
-        *) file=$wal/${name%%.*}.wal; see "$file"; [ "$fd" -ef "$seen" ] || row lost wal "$file" "$target" ;;
+        db*) resolve "$database"; if [ "$fd" -ef "$resolved" ]; then has_current_database=yes; else stale_database=$target; fi ;;
+        *) file=$wal_dir/${name%%.*}.wal; resolve "$file"; [ "$fd" -ef "$resolved" ] || print_row lost wal "$file" "$target" ;;
       esac
     done
     [ -n "$fd" ] || exit 1
-    see "$database"
-    if [ -d "${seen%/db}" ]; then kind=database; else kind=snap-directory; fi
+    resolve "$database"
+    if [ -d "${resolved%/db}" ]; then kind=database; else kind=snap-directory; fi
     # Report a replaced database only if etcd does not also have the current one open. After receiving a
     # snapshot, it keeps the old one open until its last reader is done.
-    [ -n "$current" ] || { [ -z "$stale" ] && [ -e "$seen" ]; } || row lost "$kind" "$database" "$stale"
+    [ -n "$has_current_database" ] || { [ -z "$stale_database" ] && [ -e "$resolved" ]; } ||
+      print_row lost "$kind" "$database" "$stale_database"
   }
 }
-if [ "$pid" -ne 0 ] && [ -n "$data" ] && first=$(lost_files); then
+if [ "$pid" -ne 0 ] && [ -n "$data_dir" ] && first_result=$(lost_files); then
   # Report only files that are still lost a second later. Defragmentation, a received snapshot and WAL purging
   # replace or remove an open file for a moment (etcd server/storage/backend/backend.go defrag,
   # client/pkg/fileutil/purge.go).
-  [ -z "$first" ] || { sleep 1; lost_files | grep -x -F -e "$first"; }
-  row read data
+  [ -z "$first_result" ] || { sleep 1; lost_files | grep -x -F -e "$first_result"; }
+  print_row read data
 fi
-row read all
+print_row read all

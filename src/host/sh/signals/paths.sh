@@ -1,42 +1,43 @@
-# Sets `$data` and `$wal`, and replaces the settings in `"$@"` with the member's TLS and config files. The
-# directory inputs are optional in a health check, so the paths of the process, or else of its unit, take
-# precedence.
+# Finds the paths that a member uses, for inspect/host-signals.sh. Takes the flags from etcd-deploy's inputs
+# in "$@". Those inputs are optional in a health check, so the settings of the process `$pid`, or else of its
+# unit, take precedence. Sets `$data_dir` and `$wal_dir`, and replaces "$@" with the TLS and config files.
 
-data='' wal='' files='' config=''
+data_dir='' wal_dir='' files='' config=''
 newline='
 '
-take_settings() {
-  flag=''
-  for word; do
-    case $word in -*) ;; *) word=$flag$word ;; esac
-    flag=''
-    case $word in --*) word=${word#-} ;; esac
-    case $word in
-      -data-dir=?* | ETCD_DATA_DIR=?*) data=${word#*=} ;;
-      -wal-dir=?* | ETCD_WAL_DIR=?*) wal=${word#*=} ;;
-      -config-file=?* | ETCD_CONFIG_FILE=?*) config=${word#*=} ;;
+# Accepts `--NAME=VALUE`, `--NAME VALUE`, the same with one dash, and `ETCD_NAME=VALUE`.
+parse_settings() {
+  pending_flag=''
+  for argument; do
+    case $argument in -*) ;; *) argument=$pending_flag$argument ;; esac
+    pending_flag=''
+    case $argument in --*) argument=${argument#-} ;; esac
+    case $argument in
+      -data-dir=?* | ETCD_DATA_DIR=?*) data_dir=${argument#*=} ;;
+      -wal-dir=?* | ETCD_WAL_DIR=?*) wal_dir=${argument#*=} ;;
+      -config-file=?* | ETCD_CONFIG_FILE=?*) config=${argument#*=} ;;
       -cert-file=* | -key-file=* | -trusted-ca-file=* | -peer-cert-file=* | -peer-key-file=* | -peer-trusted-ca-file=* | \
         ETCD_CERT_FILE=* | ETCD_KEY_FILE=* | ETCD_TRUSTED_CA_FILE=* | ETCD_PEER_CERT_FILE=* | ETCD_PEER_KEY_FILE=* | \
-        ETCD_PEER_TRUSTED_CA_FILE=*) files=$files$newline${word#*=} ;;
+        ETCD_PEER_TRUSTED_CA_FILE=*) files=$files$newline${argument#*=} ;;
       -*=*) ;;
-      -*) flag=$word= ;;
+      -*) pending_flag=$argument= ;;
     esac
   done
 }
 
 set -f
-take_settings "$@"
+parse_settings "$@"
 # shellcheck disable=SC2046,SC2086 # one word for each argument
 if [ "$pid" -eq 0 ]; then
   # For a stopped member, take only the directories from its unit. systemd shows the arguments unquoted and
   # unexpanded, so the other paths are too unreliable to report as missing.
-  case $command in *\$*) ;; *) take_settings $command ;; esac
+  case $exec_start in *\$*) ;; *) parse_settings $exec_start ;; esac
   files=''
 else
-  IFS=$newline wal=''
-  take_settings $(cat "/proc/$pid/environ" "/proc/$pid/cmdline" 2>/dev/null | tr '\0' '\n')
+  IFS=$newline wal_dir=''
+  parse_settings $(cat "/proc/$pid/environ" "/proc/$pid/cmdline" 2>/dev/null | tr '\0' '\n')
   # With a config file, etcd ignores flags and variables, so fall back to the settings passed to this script.
-  [ -z "$config" ] || { wal='' files=$config; take_settings "$@"; }
+  [ -z "$config" ] || { wal_dir='' files=$config; parse_settings "$@"; }
 fi
 # shellcheck disable=SC2086 # one word for each line
 set -- $files

@@ -4,8 +4,8 @@
 . lib/suspended.sh
 if read -r line 2>/dev/null <"/proc/$pid/stat"; then
   line=${line##*) }
-  say state "$pid" "${line%% *}"
-  each_freezer "$pid" say freezer
+  print_row state "$pid" "${line%% *}"
+  each_freezer "$pid" print_row freezer
 else
   pid=0
 fi

@@ -6,8 +6,8 @@
 . lib/sha256.sh
 . lib/database-pages.sh
 
-open_stored "$1"
-file=$stored
+open_restore_source "$1"
+file=$source_path
 stat -L -c %s -- "$file" || exit 23
 head -c 512 -- "$file" | base64 -w0
 echo

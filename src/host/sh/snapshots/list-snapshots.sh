@@ -1,12 +1,11 @@
 # Prints a line for each file that may be a snapshot: its size, its name and the metadata stored beside it,
-# followed by `in-use` if an unfinished restore needs it.
-# Argument: the directory.
+# followed by `in-use` if an unfinished restore needs it. Argument: the directory.
 
 . lib/path-checks.sh
 . lib/unmounted.sh
 
-must_be_mounted "$1"
-guard "$1"
+require_mounted "$1"
+require_private "$1"
 [ -d "$1" ] || exit 0
 cd -- "$1" || exit 23
 set --
@@ -18,8 +17,8 @@ done
 in_use=$(cat -- .in-use 2>/dev/null)
 # Ignore errors from stat, because a concurrent backup may delete an old snapshot at any moment.
 stat -c '%s %n' -- "$@" 2>/dev/null | while read -r size name; do
-  record=
-  if [ -f ".$name.info" ] && [ ! -L ".$name.info" ]; then read -r record <".$name.info"; fi
-  if [ "$name" = "$in_use" ]; then mark=' in-use'; else mark=; fi
-  printf '%s %s %.300s%s\n' "$size" "$name" "$record" "$mark"
+  metadata=
+  if [ -f ".$name.info" ] && [ ! -L ".$name.info" ]; then read -r metadata <".$name.info"; fi
+  if [ "$name" = "$in_use" ]; then in_use_suffix=' in-use'; else in_use_suffix=; fi
+  printf '%s %s %.300s%s\n' "$size" "$name" "$metadata" "$in_use_suffix"
 done

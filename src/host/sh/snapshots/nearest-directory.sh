@@ -1,5 +1,5 @@
-# Prints a directory if it exists, or else its nearest existing parent. Prints an empty line for /.
+# Prints the given directory if it exists, or else its nearest existing parent (an empty line for /).
 
-folder=$1
-while [ -n "$folder" ] && [ ! -d "$folder" ]; do folder=${folder%/*}; done
-printf '%s\n' "$folder"
+directory=$1
+while [ -n "$directory" ] && [ ! -d "$directory" ]; do directory=${directory%/*}; done
+printf '%s\n' "$directory"

@@ -1,6 +1,6 @@
 # Checks the free space, creates a private directory for a snapshot, and prints its path.
-# Arguments: snapshot directory, bytes needed, and the directory for the symlinks that let later runs find
-# leftover temporary files (lib/marked-directory.sh).
+# Arguments: snapshot directory, bytes needed, and the marker directory (lib/marked-directory.sh).
+# If space is short, prints the free bytes on stderr and exits with 21.
 
 . lib/path-checks.sh
 . lib/durable.sh
@@ -8,15 +8,15 @@
 . lib/free-bytes.sh
 . lib/marked-directory.sh
 
-dir=$1 need=$2 markers=$3
-must_be_mounted "$dir"
-guard "$dir"
-( umask 022; durable_mkdir "$dir" 0700 ) || exit 23
-durable_remove -r "$dir"/.etcd-deploy-snapshot-*
-unmark_directory "$dir"
-free=$(free_bytes "$dir") || exit 23
-if [ "$free" -lt "$need" ]; then echo "$free" >&2; exit 21; fi
-folder=$dir/.etcd-deploy-snapshot-$$
-mark_directory "$dir"
-mkdir -m 0700 -- "$folder" || exit 23
-printf '%s\n' "$folder"
+snapshot_dir=$1 needed_bytes=$2 marker_dir=$3
+require_mounted "$snapshot_dir"
+require_private "$snapshot_dir"
+( umask 022; durable_mkdir "$snapshot_dir" 0700 ) || exit 23
+durable_remove -r "$snapshot_dir"/.etcd-deploy-snapshot-*
+unmark_directory "$snapshot_dir"
+free=$(free_bytes "$snapshot_dir") || exit 23
+if [ "$free" -lt "$needed_bytes" ]; then echo "$free" >&2; exit 21; fi
+temp_dir=$snapshot_dir/.etcd-deploy-snapshot-$$
+mark_directory "$snapshot_dir"
+mkdir -m 0700 -- "$temp_dir" || exit 23
+printf '%s\n' "$temp_dir"

@@ -2,5 +2,5 @@
 
 . lib/stored-file.sh
 
-open_stored "$1"
-exec cat -- "$stored"
+open_restore_source "$1"
+exec cat -- "$source_path"

@@ -4,6 +4,6 @@
 . lib/path-checks.sh
 . lib/durable.sh
 
-record=$1/.in-use
-guard "$1"
-if [ -z "$2" ]; then durable_remove "$record"; else printf '%s\n' "$2" | durable_write "$record"; fi
+in_use_file=$1/.in-use
+require_private "$1"
+if [ -z "$2" ]; then durable_remove "$in_use_file"; else printf '%s\n' "$2" | durable_write "$in_use_file"; fi

@@ -1,8 +1,7 @@
-# Keeps a temporary directory while heartbeats arrive on stdin.
-# Arguments: seconds without a heartbeat until the temporary directory is deleted, its path, its mode, and the
-# directory for the symlinks that let later runs find leftover temporary files (lib/marked-directory.sh).
+# Creates a temporary directory, prints `ready`, and deletes the directory once heartbeats on stdin stop.
+# Arguments: heartbeat timeout in seconds, path, mode, and the marker directory (lib/marked-directory.sh).
 
 . lib/scratch-directory.sh
 
-open_scratch "$2" "$3" "$4"
-hold_scratch "$1"
+create_scratch_dir "$2" "$3" "$4"
+wait_while_heartbeats "$1"

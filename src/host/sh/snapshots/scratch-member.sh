@@ -1,5 +1,6 @@
 # Runs etcd on a copy of a snapshot while heartbeats arrive on stdin. It listens only on Unix sockets in a
-# directory that nobody else can enter. The first line of stdin is its certificate and key, in base64.
+# directory that nobody else can enter. The first line of stdin is its certificate and key, in base64. Prints
+# `ready` once etcd serves, or else the reason.
 # Arguments: heartbeat timeout in seconds (after which everything is deleted), the directory, the snapshot,
 # etcd, etcdctl, etcdutl or '', timeout per step in seconds, restore flags, `stored` or `new`, then the
 # command prefix that runs a program in that directory as an unprivileged user.
@@ -13,81 +14,81 @@
 . lib/tool-error.sh
 . lib/free-bytes.sh
 
-silence=$1 folder=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8 kind=$9
+heartbeat_timeout=$1 directory=$2 snapshot=$3 etcd=$4 etcdctl=$5 tool=$6 seconds=$7 flags=$8 kind=$9
 shift 9
-here=/proc/self/cwd said=$folder/said
-stop() { echo "$1"; exit 21; }
-# `begin SECONDS COMMAND...` starts a command in the background. timeout(1) creates a process group, and must
-# run first so that $! is that group's ID, because the env of uutils forks.
-begin() {
-  _most=$1
+cwd=/proc/self/cwd log_file=$directory/said
+fail() { echo "$1"; exit 21; }
+# Takes SECONDS COMMAND, and sets `$scratch_group`. timeout(1) creates a process group, and must run first so
+# that $! is that group's ID, because the env of uutils forks.
+start_in_background() {
+  _time_limit=$1
   shift
   # shellcheck disable=SC2086 # word splitting is intended
   {
     echo 1000 2>/dev/null >/proc/self/oom_score_adj
-    exec timeout -k 1 "$_most" env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 ETCD_UNSAFE_NO_FSYNC=true "$any_machine" $gently "$@"
-  } </dev/null 2>"$said" 9>&- &
+    exec timeout -k 1 "$_time_limit" env -i PATH="$PATH" HOME=/ ETCDCTL_API=3 ETCD_UNSAFE_NO_FSYNC=true "$allow_arm64" $low_priority "$@"
+  } </dev/null 2>"$log_file" 9>&- &
   scratch_group=$!
 }
-step() {
-  begin "$seconds" "$@"
+run_step() {
+  start_in_background "$seconds" "$@"
   wait "$scratch_group"
   _status=$? scratch_group=
   return $_status
 }
 
-IFS= read -r pair || exit 21
-guard "${snapshot%/*}/"
-[ -f "$snapshot" ] || stop "$snapshot is not there"
-[ -s "$snapshot" ] || stop 'rejected: the file is empty'
-open_scratch "$folder" 0700
-# Require free space for the restored data and for the temporary etcd's WAL (128 MiB). An existing snapshot
-# (`stored`) needs more: space for the copy of the snapshot, and space that must remain for the WAL of a real
-# member on the same disk. A snapshot that this run has just taken (`new`) is not copied, and the backup has
-# already checked the space for the real member's WAL.
+IFS= read -r key_pair || exit 21
+require_private "${snapshot%/*}/"
+[ -f "$snapshot" ] || fail "$snapshot is not there"
+[ -s "$snapshot" ] || fail 'rejected: the file is empty'
+create_scratch_dir "$directory" 0700
+# Require space for the restored data and the temporary etcd's WAL (128 MiB). A `stored` snapshot also needs
+# space for its copy, and a reserve for the WAL of a real member on the same disk. For a `new` snapshot, the
+# backup has already checked that reserve.
 size=$(($(stat -L -c %s -- "$snapshot") / 1048576))
-if [ "$kind" = new ]; then need=$((size + 160)); else need=$((size * 2 + 256)); fi
-free=$(free_bytes "$folder") || exit 23
+if [ "$kind" = new ]; then needed_mib=$((size + 160)); else needed_mib=$((size * 2 + 256)); fi
+free=$(free_bytes "$directory") || exit 23
 free=$((free / 1048576))
-[ "$free" -ge "$need" ] || stop "${folder%/*} has $free MiB free, and $need MiB are needed"
+[ "$free" -ge "$needed_mib" ] || fail "${directory%/*} has $free MiB free, and $needed_mib MiB are needed"
 # etcd and its tools run as another user, so the certificate and snapshot are made world-readable. The parent
 # directory keeps others out.
 (
   umask 022
-  mkdir -m 0700 -- "$folder/scratch" && printf %s "$pair" | base64 -d >"$folder/scratch/pair.pem" &&
-    sed '/END CERTIFICATE/q' "$folder/scratch/pair.pem" >"$folder/scratch/ca.pem" &&
-    if [ "$kind" = new ]; then chmod 0644 -- "$snapshot" && ln -- "$snapshot" "$folder/snapshot.db"
-    else cat -- "$snapshot" >"$folder/snapshot.db"; fi
+  mkdir -m 0700 -- "$directory/scratch" && printf %s "$key_pair" | base64 -d >"$directory/scratch/pair.pem" &&
+    sed '/END CERTIFICATE/q' "$directory/scratch/pair.pem" >"$directory/scratch/ca.pem" &&
+    if [ "$kind" = new ]; then chmod 0644 -- "$snapshot" && ln -- "$snapshot" "$directory/snapshot.db"
+    else cat -- "$snapshot" >"$directory/snapshot.db"; fi
 ) || exit 23
 
-gentle root
+set_scratch_prefixes root
 # Fall back to etcdctl if etcdutl is unusable: 3.4 has none, and before 3.6 etcdctl can restore snapshots too.
-{ [ -n "$tool" ] && step "$@" "$tool" version >/dev/null; } || tool=$etcdctl
+{ [ -n "$tool" ] && run_step "$@" "$tool" version >/dev/null; } || tool=$etcdctl
 # shellcheck disable=SC2086 # word splitting is intended
-step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$here/data >/dev/null || case $? in
-  124 | 125 | 137) stop 'the restore ran out of time or memory' ;;
-  126 | 127) stop "$(tool_error "$tool" $_status <"$said")" ;;
-  *) stop "rejected: $(tool_error "$tool" $_status <"$said")" ;;
+run_step "$@" "$tool" snapshot restore /proc/self/fd/6 $flags --data-dir=$cwd/data >/dev/null || case $? in
+  124 | 125 | 137) fail 'the restore ran out of time or memory' ;;
+  126 | 127) fail "$(tool_error "$tool" $_status <"$log_file")" ;;
+  *) fail "rejected: $(tool_error "$tool" $_status <"$log_file")" ;;
 esac
 if [ "$kind" = stored ]; then
-  step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$folder/facts" || stop "rejected: $(tool_error "$tool" $_status <"$said")"
-  database_pages "$folder/snapshot.db" >>"$folder/facts"
-  : >"$folder/snapshot.db"
+  run_step "$@" "$tool" --write-out=json snapshot status /proc/self/fd/6 >"$directory/facts" ||
+    fail "rejected: $(tool_error "$tool" $_status <"$log_file")"
+  database_pages "$directory/snapshot.db" >>"$directory/facts"
+  : >"$directory/snapshot.db"
 fi
 
 # Limit the temporary etcd to six hours, so that it ends even if this script is killed.
-begin 21600 "$@" "$etcd" --data-dir=$here/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
+start_in_background 21600 "$@" "$etcd" --data-dir=$cwd/data --quota-backend-bytes=-1 --heartbeat-interval=10 --election-timeout=50 \
   --listen-peer-urls=unix://peer:0 --listen-client-urls=unixs://client:0 --advertise-client-urls=unixs://client:0 \
-  --enable-grpc-gateway=false --client-cert-auth --cert-file=$here/pair.pem --key-file=$here/pair.pem \
-  --trusted-ca-file=$here/ca.pem --max-txn-ops=4096 >/dev/null
+  --enable-grpc-gateway=false --client-cert-auth --cert-file=$cwd/pair.pem --key-file=$cwd/pair.pem \
+  --trusted-ca-file=$cwd/ca.pem --max-txn-ops=4096 >/dev/null
 deadline=$(($(date +%s) + seconds))
-until grep -q -e 'serving client traffic' -e 'serving client requests' "$said"; do
+until grep -q -e 'serving client traffic' -e 'serving client requests' "$log_file"; do
   kill -0 "$scratch_group" 2>/dev/null || {
     wait "$scratch_group"
     _status=$? scratch_group=
-    stop "rejected: $(tool_error "$etcd" $_status <"$said")"
+    fail "rejected: $(tool_error "$etcd" $_status <"$log_file")"
   }
-  [ "$(date +%s)" -lt $deadline ] || stop "etcd was not ready within $seconds s"
+  [ "$(date +%s)" -lt $deadline ] || fail "etcd was not ready within $seconds s"
   sleep 0.05
 done
-hold_scratch "$silence"
+wait_while_heartbeats "$heartbeat_timeout"
