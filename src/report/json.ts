@@ -55,7 +55,7 @@ export interface PlanDocument
 }
 
 /** One step of a run, with the main facts of its target. */
-export interface RunStep<S> extends StepPlan<S, string>, Pick<PlannedStep, 'version' | 'members'> {}
+export interface RunStep<S> extends Pick<PlannedStep, 'version' | 'members'>, StepPlan<S, string> {}
 
 /** A later step of the run, in short. */
 export interface LaterLeg {
