@@ -146,7 +146,7 @@ const rulesOf = (module, files = `src/${module}/**/*.ts`, morePatterns = []) => 
               message: `src/${module}/ must not import from src/${other}/.`,
             })),
             {
-              group: ['../main*', '../index*', '../post*'],
+              group: ['../main*', '../job.js', '../job-*', '../index*', '../post*'],
               message: 'Modules must not import the entry points.',
             },
             ...morePatterns,

@@ -73,7 +73,7 @@ const readFile = (path: string): string => {
 
 /**
  * Returns the help or the error for a command, or an empty string if its inputs are valid. It only reads
- * inputs, as src/main.ts does, so it never connects to anything.
+ * inputs, as src/job.ts does, so it never connects to anything.
  */
 const answerTo = (typed: string): string => {
   const commandLine = parseProgramArguments(typed.split(' ').filter((word) => word !== ''))

@@ -1,0 +1,79 @@
+import { STATE } from './ci/port.js'
+import type { CommandLine } from './command-line/arguments.js'
+import { FROM_PULL_REQUEST } from './inputs/forge.js'
+import { wantsSummary } from './inputs/read.js'
+import { PLANS_FOR } from './inputs/table.js'
+import type { OperationResult } from './job-operation.js'
+import type { Job } from './job.js'
+import { layOutError } from './report/error-layout.js'
+import { renderReportJson } from './report/json.js'
+import type { Outcome } from './report/outcome.js'
+import { redactAll } from './report/redact.js'
+import { isCancelled } from './run/ending/cancel.js'
+import { publishOutcome } from './run/ending/finish.js'
+import { adviseAfterApprovedRun } from './run/ending/spent-approval.js'
+import { failIfApprovalIsVoid, sendNotification } from './run/forge.js'
+import { outcomeOf } from './run/run.js'
+import { commandBuilder } from './terminal/next-command.js'
+import { visible } from './text.js'
+
+/**
+ * Publishes the result of an operation in the log, the outputs, the reports and, on GitHub, the repository.
+ * Returns the outcome, with its secrets hidden.
+ */
+export const reportResult = async (
+  job: Job,
+  commandLine: CommandLine,
+  result: OperationResult,
+): Promise<Outcome> => {
+  const { system, place, source, startedAt, annotations, ci } = job
+  const { run, signal } = result
+  const { redact } = job.keeper
+  const { failure, commandFor } = withNextRun(job, commandLine, result)
+  const outcome = outcomeOf({
+    run,
+    startedAt,
+    place,
+    failure,
+    cancelled: isCancelled(signal),
+    warnings: annotations.warnings,
+    operation: source.read('operation'),
+    clusterName: source.cluster?.name,
+  })
+  const redacted = redactAll(outcome, job.keeper)
+  const errorText = failure === undefined ? undefined : layOutError(failure, redact, commandFor)
+  const outputs = await publishOutcome(ci, redacted, {
+    folder: place.resultsDir,
+    withSummary: wantsSummary(source.read),
+    errorText,
+    commandFor,
+  })
+  // The outcome is reported, even if the step is killed while it waits for the API.
+  ci.state(STATE.finished, 'true')
+  if (system === 'github') {
+    await sendNotification(ci, source, redacted, errorText, signal)
+    await failIfApprovalIsVoid(ci, source, redacted, { signal, redact })
+  }
+  annotations.end()
+  if (commandLine.json) process.stdout.write(visible(renderReportJson(redacted, outputs)))
+  return redacted
+}
+
+/** Returns the failure with its final advice, and the builder of the commands that the CLI suggests. */
+const withNextRun = (
+  { system, source, keeper }: Job,
+  { flags }: CommandLine,
+  { run, failure }: OperationResult,
+) => {
+  const invocation = { flags, source, env: process.env, redact: keeper.redact }
+  // Without a run, the arguments were not validated, and one of them may be a misplaced secret.
+  const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined
+  const expectPlan = source.read('expect-plan')
+  // A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
+  const hasUserDigest = expectPlan !== '' && !process.env[PLANS_FOR]
+  // A refusal of the approval itself has its own advice.
+  if (!run || !hasUserDigest || run.inputs.desired.expectPlan === FROM_PULL_REQUEST)
+    return { failure, commandFor }
+  const isFromPullRequest = expectPlan === FROM_PULL_REQUEST
+  return adviseAfterApprovedRun(run.given.operation, run.progress, { failure, commandFor }, isFromPullRequest)
+}

@@ -1,0 +1,84 @@
+/** A job is one invocation of the action or the CLI: its log, its inputs and its secrets. */
+import { openCi } from './ci/open.js'
+import { detectSystem, isInCi, STATE } from './ci/port.js'
+import type { CommandLine } from './command-line/arguments.js'
+import { type Inputs, readInputs } from './inputs/read.js'
+import { secretTexts } from './inputs/secrets.js'
+import { userKnownHosts, collectInputTexts, type ReadInput, readTextFile } from './inputs/source.js'
+import { BY_GITLAB, BY_VARIABLE, BY_WORKFLOW, inputFailure, PLANS_FOR } from './inputs/table.js'
+import { detectPlace } from './place.js'
+import { makeSecretRegistry, maskableLines } from './report/redact.js'
+import { limitAnnotations } from './run/ending/finish.js'
+import { PARTIAL } from './runner/archive.js'
+import type { Keyring } from './ssh/keyring.js'
+
+export type Job = Awaited<ReturnType<typeof openJob>> & { readonly onlyPlans?: true }
+
+/**
+ * Opens the log, collects the input texts, and masks every secret before anything is printed. Tells the post
+ * step the prefix of this run's unfinished cache files.
+ */
+export const openJob = async (commandLine: CommandLine) => {
+  const startedAt = new Date()
+  const { env, stdout, stderr } = process
+  const system = detectSystem(env)
+  const place = detectPlace(system, env, commandLine.resultsDir)
+  const keeper = makeSecretRegistry()
+  const annotations = limitAnnotations(
+    await openCi(system, {
+      redact: keeper.redact,
+      env,
+      stderr,
+      folder: place.resultsDir,
+      stdout: commandLine.json ? stderr : stdout,
+    }),
+  )
+  const { ci } = annotations
+  ci.state(STATE.partial, PARTIAL)
+  const keepSecret = (secret: string): void => {
+    keeper.keep(secret)
+    for (const part of maskableLines(secret)) ci.mask(part)
+  }
+  const source = collectInputTexts({
+    env,
+    commandLine,
+    plugin: system === 'woodpecker',
+    readFile: readTextFile,
+    ...(!commandLine.all && { where: isInCi(env) ? 'ci' : 'terminal' }),
+    ...(system === 'command-line' && {
+      fallbacks: { 'ssh-known-hosts': () => userKnownHosts(env, readTextFile) },
+    }),
+  })
+  for (const secret of secretTexts(source.read)) keepSecret(secret)
+  return { startedAt, system, place, keeper, keepSecret, annotations, ci, source }
+}
+
+/**
+ * Lets a plan that `deploy --all` has started read its inputs as that deploy will. So it fails for the lack
+ * of the CA's key, and nobody is asked to approve what cannot be done.
+ */
+export const withInputsOfLaterDeploy = (job: Job): Job => {
+  const { source } = job
+  if (source.read('operation') !== 'plan' || process.env[PLANS_FOR] !== 'deploy') return job
+  const read: ReadInput = (name) => (name === 'operation' ? 'deploy' : source.read(name))
+  return { ...job, source: { ...source, read }, onlyPlans: true }
+}
+
+export const readJobInputs = (
+  { system, source, startedAt, ci, onlyPlans }: Job,
+  keyring?: Keyring,
+): Inputs => {
+  for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings) ci.warning(warning)
+  // Without its cluster, every input that the file was to give would be reported as missing.
+  if (source.file && !source.cluster) throw inputFailure(source.problems)
+  const inputs = readInputs(source.read, process.env, startedAt, {
+    ...source,
+    keyring,
+    secrets: system === 'github' ? BY_WORKFLOW : system === 'gitlab' ? BY_GITLAB : BY_VARIABLE,
+  })
+  const knownHosts = source.from['ssh-known-hosts']
+  if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
+    (ci.aside ?? ci.info)(`Host keys are checked against ${knownHosts}.`)
+  for (const warning of inputs.warnings) ci.warning(warning)
+  return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs
+}
