@@ -74,20 +74,25 @@ export const hasSlowSyncsInWindow = ({ speed }: MetricsSignal): boolean =>
  * `has_leader` (server/etcdserver/raft.go). A member that is only cut off reports that it has no leader
  * within two election timeouts.
  */
-const hangs = ({ name, health, signal }: MeasuredMember, { from, links = [] }: RuleInput): boolean =>
-  health.down &&
+const hangs = (member: MeasuredMember, input: RuleInput): boolean =>
+  seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input)
+
+const seemsBlocked = ({ health, signal }: MeasuredMember, { from }: RuleInput): boolean => {
   // A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
-  !health.isLearner &&
+  if (!health.down || health.isLearner) return false
   // A follower that serves reads is not blocked. It syncs nothing if the entries do not reach it.
-  (health.isLeader || health.error !== NO_ALARM_LIST) &&
+  if (!health.isLeader && health.error === NO_ALARM_LIST) return false
   // A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
-  (signal.waitsForRaft || from === 'metrics') &&
-  signal.keptLeader &&
-  signal.speed.logSyncs.window.samples === 0 &&
-  signal.windowMs >= 2 * signal.electionMs &&
-  !signal.isDefragmenting &&
-  slowRoundTrips(signal).length === 0 &&
-  !deadLinks(links).some((link) => link.from === name || link.to.includes(name))
+  return signal.waitsForRaft || from === 'metrics'
+}
+
+const syncedNothingWithLeader = ({ keptLeader, speed, windowMs, electionMs }: MetricsSignal): boolean =>
+  keptLeader && speed.logSyncs.window.samples === 0 && windowMs >= 2 * electionMs
+
+const hasOtherCause = ({ name, signal }: MeasuredMember, { links = [] }: RuleInput): boolean =>
+  signal.isDefragmenting ||
+  slowRoundTrips(signal).length > 0 ||
+  deadLinks(links).some((link) => link.from === name || link.to.includes(name))
 
 /** Without `reportsPast`, slow syncs have to be frequent. */
 export const slowSyncsSinceStart = (signal: MetricsSignal, reportsPast: boolean): string | undefined => {
