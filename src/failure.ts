@@ -34,6 +34,8 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
   readonly why?: string | undefined
   /** The current state: "nothing was changed on any host". */
   readonly state?: string | undefined
+  /** Set if `state` claims that no host was changed: the index at which that claim begins. */
+  readonly noChangeAt?: number | undefined
   /** The advice: "start sshd there, or open port 22 to the runner". */
   readonly next?: string | undefined
   /** The items, if several things failed. Each gets its own line. */
@@ -60,6 +62,11 @@ export interface FailureFacts extends Omit<NextStep, 'next'> {
     | undefined
   readonly cause?: unknown
 }
+
+export type StateFacts = Pick<FailureFacts, 'noChangeAt'> & { readonly state: string }
+
+/** The state after a failed check. If the run has made changes before, `withChangesOfRun` corrects it. */
+export const NOTHING_CHANGED: StateFacts = { state: 'nothing was changed on any host', noChangeAt: 0 }
 
 export interface Cause {
   readonly text: string
@@ -125,6 +132,7 @@ export const replaceFacts = (facts: FailureFacts, more: Partial<FailureFacts> = 
   ...('next' in more && { nextRun: undefined, fixFirst: undefined }),
   ...('what' in more && { whatInParts: undefined }),
   ...('why' in more && { causes: undefined }),
+  ...('state' in more && { noChangeAt: undefined }),
   ...more,
 })
 
@@ -144,8 +152,12 @@ export class Failure extends Error {
   }
 
   /** Returns a copy with a state that only the caller knows, appended to any existing one. */
-  withState(state: string): Failure {
-    return new Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state })
+  withState(more: string | StateFacts): Failure {
+    const added: StateFacts = typeof more === 'string' ? { state: more } : more
+    const before = this.facts.state ? `${this.facts.state}, ` : ''
+    const addedAt = added.noChangeAt === undefined ? undefined : before.length + added.noChangeAt
+    const noChangeAt = this.facts.noChangeAt ?? addedAt
+    return new Failure({ ...this.facts, state: `${before}${added.state}`, noChangeAt })
   }
 }
 
@@ -199,7 +211,15 @@ export const errorClause = (error: unknown): string => {
 /** The facts of a failure that are shown and reported. */
 export type ReportedFailure = Omit<
   FailureFacts,
-  'cause' | 'causes' | 'problems' | 'hosts' | 'isDiagnosed' | 'nextRun' | 'fixFirst' | 'whatInParts'
+  | 'cause'
+  | 'causes'
+  | 'problems'
+  | 'hosts'
+  | 'isDiagnosed'
+  | 'nextRun'
+  | 'fixFirst'
+  | 'whatInParts'
+  | 'noChangeAt'
 >
 
 export const failureFacts = (error: unknown): ReportedFailure => {

@@ -40,7 +40,7 @@ export const hostsThat = (
     cleanupSites: sites,
     startedAt: now,
     observed: convergedWorld,
-    unchangedState: 'as before',
+    unchangedState: { state: 'as before' },
     hosts: members.map((member, index) => ({
       member,
       currentMember: member,

@@ -25,7 +25,7 @@ const finding = (member: string, problem: string, input: string): Finding => ({
   advice: { set: { [input]: 'true' } },
 })
 const refusal = (...findings: Finding[]): Failure =>
-  blockedFailure(blocked('refused', { findings }), 'unchanged')
+  blockedFailure(blocked('refused', { findings }), { state: 'unchanged' })
 
 const unreachable = (number: number, why = `refused by 10.0.0.${number}:22`): Failure =>
   new Failure({

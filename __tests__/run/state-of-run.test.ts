@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest'
-import { Failure } from '../../src/failure.js'
+import { Failure, NOTHING_CHANGED } from '../../src/failure.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { decideNextStep } from '../../src/run/deploy/decide.js'
 import * as operation from '../../src/run/deploy/deploy.js'
@@ -63,4 +63,31 @@ it('a failure keeps a state that describes the changes itself', async () => {
     throw new Failure({ what: 'it did not start', state: 'it was rolled back' })
   }
   expect(await stateAfter({ begunStages: [stage('start', first)] }, fail)).toBe('it was rolled back')
+})
+
+it('a failure keeps the clauses around the claim that no host was changed', async () => {
+  const fail = () => {
+    throw new Failure({ what: 'it failed', state: 'no file was left' })
+      .withState(NOTHING_CHANGED)
+      .withState('all serve')
+  }
+  expect(await stateAfter({ begunStages: [stage('start', first)] }, fail)).toBe(
+    `no file was left, this run has applied: start ${first}; nothing else was changed, all serve`,
+  )
+})
+
+it.each([
+  [
+    'only quotes that claim',
+    new Failure({ what: 'it failed', state: `a hook printed "${NOTHING_CHANGED.state}"` }),
+  ],
+  [
+    'has replaced that claim',
+    failureBeforeAnyChange({ what: 'it failed' }).withFacts({ state: 'it is down' }),
+  ],
+])('a failure keeps a state that %s', async (_, failure) => {
+  const fail = () => {
+    throw failure
+  }
+  expect(await stateAfter({ begunStages: [stage('start', first)] }, fail)).toBe(failure.facts.state)
 })

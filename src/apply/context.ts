@@ -4,7 +4,7 @@ import type { TargetState } from '../cluster/target.js'
 import type { Engine } from '../engine/engine.js'
 import type { RollResult, RollTask } from '../engine/port.js'
 import type { RollRules } from '../engine/work.js'
-import { Failure, errorSentence } from '../failure.js'
+import { Failure, errorSentence, type StateFacts } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { Seal } from '../host/snapshot.js'
 import type { Message } from '../message.js'
@@ -104,7 +104,7 @@ export interface ApplyContext extends StageContext {
   readonly hosts: readonly HostContext[]
   readonly plan: Pick<ReadyPlan, 'stages' | 'upgrade' | 'rollout'>
   /** A clause for failures that describes the state before this step has changed anything. */
-  readonly unchangedState: string
+  readonly unchangedState: StateFacts
   readonly materials: Materials
   /** Runs an engine on the hosts, with the canary and the listeners. Throws RollFailure. */
   readonly runEngine: RunEngine
@@ -168,7 +168,7 @@ export const namesOfHosts = (hosts: readonly Pick<HostContext, 'member'>[]): str
   hosts.map(({ member }) => member.name).join(', ')
 
 /** Adds a clause about the state of the hosts to a Failure. Returns any other error unchanged. */
-export const withState = (error: unknown, state: string): unknown =>
+export const withState = (error: unknown, state: string | StateFacts): unknown =>
   error instanceof Failure ? error.withState(state) : error
 
 /** Runs work on all hosts at once and waits for all. Throws every failure together, with `state` added. */

@@ -11,7 +11,7 @@ import {
 } from '../cluster/operations.js'
 import { AT_TERMINAL, isStartedAtTerminal } from '../ci/port.js'
 import { NEVER_FOR_ALL } from '../command-line/arguments.js'
-import { Failure } from '../failure.js'
+import { Failure, NOTHING_CHANGED } from '../failure.js'
 import type { DescribedCluster } from '../inputs/clusters-file.js'
 import { readTextFile } from '../inputs/source.js'
 import { inputsWhere, type InputName, type InputProblem, PLANS_FOR, variableOf } from '../inputs/table.js'
@@ -126,7 +126,7 @@ const changeWaveByWave = async (
   const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave'
   const question = `Change ${changing.size} of ${count(clusters.length, 'cluster')}, ${pace}?`
   if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
-    throw new Failure({ what: `${word} was not approved`, state: 'nothing was changed on any host' })
+    throw new Failure({ what: `${word} was not approved`, ...NOTHING_CHANGED })
   // A cluster without work is run too: its health check decides whether the next wave starts.
   const approval = (name: string): readonly string[] => [
     `--expect-plan=${plans.get(name)?.plan?.digest ?? ''}`,

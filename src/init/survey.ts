@@ -87,7 +87,7 @@ export const surveyHosts = async (
     if (!isEmpty && unasked.length > 0) result = await planWithout(unasked)
   }
   const { inputs, desired, plan, warnings, clusterId } = result
-  if (plan.kind === 'blocked') throw blockedFailure(plan, 'a deploy would be refused')
+  if (plan.kind === 'blocked') throw blockedFailure(plan, { state: 'a deploy would be refused' })
   for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(renderMessage)]))
     dialog.print(`Warning: ${warning}`)
   return {

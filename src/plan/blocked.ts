@@ -9,6 +9,8 @@ import {
   Failure,
   FIX_LISTED_PROBLEMS,
   type Problem,
+  NOTHING_CHANGED,
+  type StateFacts,
 } from '../failure.js'
 import { type Message, renderMessage } from '../message.js'
 import { remedyOf } from './finding-kind.js'
@@ -25,14 +27,14 @@ import {
 } from './plan.js'
 
 /** Describes the state of the hosts before a step begins. `done` is the step before it, if any. */
-export const describeStateBeforeStep = (done?: ReadyPlan): string => {
-  if (done === undefined) return 'nothing was changed on any host'
+export const describeStateBeforeStep = (done: ReadyPlan | undefined): StateFacts => {
+  if (done === undefined) return NOTHING_CHANGED
   const { upgrade, rollout, caStep } = done
   const now = [
     ...(upgrade === undefined || rollout ? [] : [`every member runs etcd ${upgrade.to}`]),
     ...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
   ]
-  return `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since`
+  return { state: `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since` }
 }
 
 const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
@@ -55,7 +57,7 @@ export const PLAN_NOT_APPROVED = 'plan-not-approved'
 export const unapprovedStepFailure = (differences: readonly string[], done: ReadyPlan): Failure =>
   new Failure({
     what: 'the next step has changes that are not in the plan approved by expect-plan',
-    state: describeStateBeforeStep(done),
+    ...describeStateBeforeStep(done),
     ...planAgain('deploy'),
     each: differences,
     kinds: [PLAN_NOT_APPROVED],
@@ -72,10 +74,10 @@ export const blockedIfAny = (summary: string, findings: readonly Finding[]): Blo
 /** Members that have formed a cluster accept writes, so they are not changed all at once any more. */
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes'
 
-export const blockedFailure = (plan: BlockedPlan, state = describeStateBeforeStep()): Failure =>
+export const blockedFailure = (plan: BlockedPlan, state = NOTHING_CHANGED): Failure =>
   new Failure({
     what: plan.summary,
-    state,
+    ...state,
     next: plan.differences.length > 0 ? FINISH_FIRST : FIX_LISTED_PROBLEMS,
     each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
     problems: new Map([...plan.differences.map(differenceAsProblem), ...findingsAsProblems(plan.findings)]),

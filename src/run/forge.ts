@@ -2,13 +2,13 @@
 import { relative, resolve } from 'node:path'
 import { type Ci, STATE } from '../ci/port.js'
 import { isPlanOnly, operationWord } from '../cluster/operations.js'
-import { errorSentence, Failure } from '../failure.js'
+import { errorSentence, Failure, NOTHING_CHANGED } from '../failure.js'
 import type { Access } from '../forge/repository.js'
 import { realPath, repositoryRoot } from '../git.js'
 import { filesNamedBy } from '../inputs/chosen-cluster.js'
 import { FROM_PULL_REQUEST } from '../inputs/forge.js'
 import type { Inputs } from '../inputs/read.js'
-import { describeStateBeforeStep, PLAN_NOT_APPROVED } from '../plan/blocked.js'
+import { PLAN_NOT_APPROVED } from '../plan/blocked.js'
 import { planKind } from '../plan/plan-kind.js'
 import { layOutError } from '../report/error-layout.js'
 import type { Outcome } from '../report/outcome.js'
@@ -107,12 +107,11 @@ export const withApprovedDigest = async (
   const subject = `${clusterNames(given)[0]} ${operationWord({ operation: desired.operation, mode: 'plan' })}`
   const { findApproval } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
   const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal))
-  const state = describeStateBeforeStep()
   if ('unmet' in result) {
     const next = [result.unmet.next, NEW_PULL_REQUEST].filter(Boolean).join('; otherwise, ')
-    throw new Failure({ ...result.unmet, state, next, kinds: [PLAN_NOT_APPROVED] })
+    throw new Failure({ ...result.unmet, ...NOTHING_CHANGED, next, kinds: [PLAN_NOT_APPROVED] })
   }
-  if ('unverified' in result) throw new Failure({ ...result.unverified, state })
+  if ('unverified' in result) throw new Failure({ ...result.unverified, ...NOTHING_CHANGED })
   ci.info(`${result.reviewer} approved the plan in pull request #${result.pull}: ${result.digest}`)
   if (result.warning) ci.warning(result.warning)
   return Object.freeze({ ...inputs, desired: Object.freeze({ ...desired, expectPlan: result.digest }) })

@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { carryOut } from '../apply/carry-out.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RestartOperation } from '../cluster/operations.js'
+import { NOTHING_CHANGED } from '../failure.js'
 import { readBootFacts } from '../host/restarts.js'
-import { describeStateBeforeStep } from '../plan/blocked.js'
 import { pathsToStart } from '../plan/restart/start-obstacles.js'
 import { otherEtcdUnits } from '../plan/restart/neighbours.js'
 import { membersIn } from '../plan/stage.js'
@@ -66,7 +66,7 @@ const restartOrReboot =
       if (target.mode === 'plan') return
       const run = runFor(seen.run, target)
       const end = finalChecks(run, { plan, observed, sites })
-      const hosts = { observed, sites, cleanupSites, undone: [], untouched: describeStateBeforeStep() }
+      const hosts = { observed, sites, cleanupSites, undone: [], untouched: NOTHING_CHANGED }
       const find = newMemberFinder(asked, sites)
       const observeAgain = async () => {
         const { desired, ...found } = await find()

@@ -1,7 +1,7 @@
 import { stayingAndLeavingMembers } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { isHealthCheck, type Operation, OPERATIONS } from '../cluster/operations.js'
-import { Failure, errorSentence, RUN_AGAIN } from '../failure.js'
+import { Failure, errorSentence, RUN_AGAIN, NOTHING_CHANGED } from '../failure.js'
 import { isOutputSafeToLog } from '../host/loggable-output.js'
 import { type HeldLock, holdLock, type RunLock } from '../host/lock.js'
 import type { EtcdSession, Site } from '../host/site.js'
@@ -154,7 +154,7 @@ const connectToHosts = (
         return sessions
       } catch (error) {
         if (run.signal.aborted) void opening.then(closeSessions).catch(() => {})
-        throw error instanceof Failure ? error.withState('nothing was changed on any host') : error
+        throw error instanceof Failure ? error.withState(NOTHING_CHANGED) : error
       }
     },
   )

@@ -2,11 +2,11 @@
 import type { Ci } from '../ci/port.js'
 import { DEFAULT_KEEP, type Desired } from '../cluster/desired.js'
 import { OPERATIONS } from '../cluster/operations.js'
-import { Failure } from '../failure.js'
+import { Failure, NOTHING_CHANGED } from '../failure.js'
 import type { Inputs } from '../inputs/read.js'
 import type { InputName } from '../inputs/table.js'
 import { renderMessage } from '../message.js'
-import { PLAN_NOT_APPROVED, describeStateBeforeStep } from '../plan/blocked.js'
+import { PLAN_NOT_APPROVED } from '../plan/blocked.js'
 import type { ReadyPlan } from '../plan/plan.js'
 import { membersIn } from '../plan/stage.js'
 import { planRetention } from '../plan/stages/retention.js'
@@ -124,18 +124,17 @@ export const requireApproval = async (
   { prompt, clusterName }: Pick<Approval, 'prompt' | 'clusterName'>,
 ): Promise<void> => {
   const { summary, needsConfirm } = shown
-  const state = describeStateBeforeStep()
   const toType = confirmOf(asked) === '' ? (needsConfirm ?? (asked.destroy && clusterName)) : undefined
   if (prompt === undefined) {
     throw new Failure({
       what: `${asked.operation} asks before it changes ${clusterName}, and there is no terminal`,
       why: `its plan is: ${summary}`,
-      state,
+      ...NOTHING_CHANGED,
       next: `to skip the confirmation, add --yes${toType ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
     })
   }
   const refusal = (why: string): Failure =>
-    new Failure({ what: `${asked.operation} was not approved`, why, state })
+    new Failure({ what: `${asked.operation} was not approved`, why, ...NOTHING_CHANGED })
   const ask: Prompt = (question) =>
     prompt(question).catch(() => {
       throw refusal('the question was cancelled')

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
+import { NOTHING_CHANGED } from '../../../src/failure.js'
+import { blockedFailure } from '../../../src/plan/blocked.js'
 import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
@@ -98,7 +99,7 @@ describe('hosts that have lost their member data', () => {
     const text = sentence(observed)
     expect(text.startsWith(summary)).toBe(true)
     expect(findingsIn(observed)).toEqual(kinds.map((kind, at) => finding(kind, w.names[at]!)))
-    expect(text).toContain(describeStateBeforeStep())
+    expect(text).toContain(NOTHING_CHANGED.state)
   })
 
   it('get advice that fits the remaining data', () =>

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
+import { NOTHING_CHANGED } from '../../../src/failure.js'
+import { blockedFailure } from '../../../src/plan/blocked.js'
 import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
@@ -165,7 +166,7 @@ describe('the refusal for hosts in a mixed state', () => {
       finding('no-data', two, '/var/lib/etcd'),
       finding('other-etcd', three, 'pid 99', 'etcd3.service', '/data/etcd3'),
     ])
-    expect(sentence(observed)).toContain(describeStateBeforeStep())
+    expect(sentence(observed)).toContain(NOTHING_CHANGED.state)
   })
 
   it('lists hosts that were only prepared', () => {

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import type { MemberListed } from '../../../src/cluster/status/answers.js'
-import { blockedFailure, describeStateBeforeStep } from '../../../src/plan/blocked.js'
+import { NOTHING_CHANGED } from '../../../src/failure.js'
+import { blockedFailure } from '../../../src/plan/blocked.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { actsOf, blockedOf, findingsOf } from '../acts.js'
@@ -136,7 +137,7 @@ describe('member data that does not belong to the running cluster', () => {
       problem: mentioning(...facts),
       next: mentioning('/var/lib/etcd'),
     })
-    expect(blockedFailure(blockedOf(plan)).facts.state).toBe(describeStateBeforeStep())
+    expect(blockedFailure(blockedOf(plan)).facts.state).toBe(NOTHING_CHANGED.state)
   })
 
   it('has the expected wording for its refusals', () =>

@@ -80,7 +80,7 @@ describe.each([
     ])
     expect(irreversibleIn(plan)).toEqual([])
     expect(readyOf(plan).quorum?.note).toContain('writes stop')
-    expect(describeStateBeforeStep(readyOf(plan))).not.toContain('every member runs')
+    expect(describeStateBeforeStep(readyOf(plan)).state).not.toContain('every member runs')
   })
 
   it('is not undone without allow-downtime, because that restart stops writes', async () =>

@@ -65,7 +65,7 @@ const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host):
     what: 'the restore cannot be cancelled',
     where: host.member.name,
     why: 'this host has committed it since the plan was made',
-    state: unchangedState,
+    ...unchangedState,
     next: FINISH_COMMITTED_RESTORE.next,
     advice: [FINISH_COMMITTED_RESTORE.advice],
     kinds: ['restore-committed'],

@@ -1,6 +1,6 @@
 import type { Desired } from '../../cluster/desired.js'
-import { Failure } from '../../failure.js'
-import { describeStateBeforeStep, PLAN_NOT_APPROVED, planAgain } from '../blocked.js'
+import { Failure, NOTHING_CHANGED } from '../../failure.js'
+import { PLAN_NOT_APPROVED, planAgain } from '../blocked.js'
 import { allStages, type ReadyPlan } from '../plan.js'
 import { type DigestParts, parseDigest } from './digest-format.js'
 
@@ -23,7 +23,7 @@ export const refusedDigestFailure = (plan: ReadyPlan, digest: string, asked: Des
       cause,
       `this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
     ].join('; '),
-    state: describeStateBeforeStep(),
+    ...NOTHING_CHANGED,
     ...again,
     next: `${condition}${again.next}`,
     kinds: [PLAN_NOT_APPROVED],

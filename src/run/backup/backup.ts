@@ -1,6 +1,7 @@
 import { carryOut } from '../../apply/carry-out.js'
 import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
+import { NOTHING_CHANGED } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import {
   answeringFirst,
@@ -8,7 +9,6 @@ import {
   memberQueriesAt,
   queriesForUnreached,
 } from '../../observe/snapshot-source.js'
-import { describeStateBeforeStep } from '../../plan/blocked.js'
 import { agreeingMajority } from '../../plan/data/backup.js'
 import { makePlan } from '../../plan/make-plan.js'
 import { membersIn } from '../../plan/stage.js'
@@ -100,6 +100,6 @@ export const backup = (asked: Run): Promise<void> =>
     ? backupFromRunner(asked)
     : withLocatedMembers(asked, async (run, sites, cleanupSites) => {
         const { observed, plan } = await decideBackup(asked, run, sites)
-        const hosts = { observed, sites, cleanupSites, undone: [], untouched: describeStateBeforeStep() }
+        const hosts = { observed, sites, cleanupSites, undone: [], untouched: NOTHING_CHANGED }
         await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts))
       })

@@ -12,7 +12,7 @@ import type { RollListener, RollPolicy, RollTask, TurnMarkers } from '../../engi
 import { RollFailure } from '../../engine/stop.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
-import { errorSentence } from '../../failure.js'
+import { errorSentence, type StateFacts } from '../../failure.js'
 import { writeAuditEntry } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { openGateways } from '../../observe/gateway.js'
@@ -239,7 +239,7 @@ export interface StepContext {
   /** Members that this run reverted because an earlier run left them unconfirmed. Stages append to it. */
   readonly undone: string[]
   /** The state to report if this step fails before it changes anything, as one clause. */
-  readonly untouched: string
+  readonly untouched: StateFacts
 }
 
 /** Throws Error for a plan that writes no units. */

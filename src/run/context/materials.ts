@@ -5,7 +5,7 @@ import { issuePairFiles } from '../../apply/member-setup.js'
 import { firstPairOf } from '../../apply/stages/tls-files.js'
 import type { Member } from '../../cluster/member.js'
 import { archOfMachine } from '../../etcd/releases/release.js'
-import { Failure } from '../../failure.js'
+import { Failure, NOTHING_CHANGED } from '../../failure.js'
 import { type CertificateRequest, memberCertificateRequest } from '../../pki/issue.js'
 import { createCa } from '../../pki/new-ca.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
@@ -38,7 +38,7 @@ export const signAhead = async (
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')
     if (!failed) return run.ci.info(`signed for ${members.join(', ')}`)
     const reason: unknown = failed.reason
-    const state = run.progress.changed ? 'no certificate was sent' : 'nothing was changed on any host'
+    const state = run.progress.changed ? 'no certificate was sent' : NOTHING_CHANGED
     throw reason instanceof Failure ? reason.withState(state) : reason
   })
 }

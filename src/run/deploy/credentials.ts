@@ -1,6 +1,6 @@
 /** What the declared users log in with while a deploy tries them. */
 import type { Credential, DeclaredUser } from '../../cluster/auth/users.js'
-import { Failure } from '../../failure.js'
+import { Failure, type StateFacts } from '../../failure.js'
 import { clientSubject, issueClientCertificate } from '../../pki/issue.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
 import { issuePair } from '../certificates/issue.js'
@@ -35,7 +35,7 @@ const trialPairFor = async (run: Run, { name, usesPassword }: DeclaredUser): Pro
 export const credentialsFor = async (
   run: Run,
   stages: readonly Stage[],
-  state: string,
+  state: StateFacts,
 ): Promise<readonly Credential[]> => {
   const { desired, secrets } = run.inputs
   const needsPairs =

@@ -2,9 +2,16 @@
 import { withState } from '../../apply/context.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { Failure, kindsOf, FIX_LISTED_PROBLEMS, retryAfter } from '../../failure.js'
+import {
+  Failure,
+  kindsOf,
+  FIX_LISTED_PROBLEMS,
+  retryAfter,
+  NOTHING_CHANGED,
+  type StateFacts,
+} from '../../failure.js'
 import { invalidInputFacts } from '../../inputs/table.js'
-import { describeFinding, findingsAsProblems, describeStateBeforeStep } from '../../plan/blocked.js'
+import { describeFinding, findingsAsProblems } from '../../plan/blocked.js'
 import { alarmsAfterRepair, alarmFindings } from '../../plan/checks/alarms.js'
 import { allStages, type ReadyPlan } from '../../plan/plan.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
@@ -25,7 +32,7 @@ export const requireDeployToPass = async (run: Run, observed: Observed, plan: Re
   mustBeWithoutAlarms(observed, plan)
   if (membersIn(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
     for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
-  await checkReleases(run, plan, { observed, next: [], state: describeStateBeforeStep() })
+  await checkReleases(run, plan, { observed, next: [], state: NOTHING_CHANGED })
 }
 
 /** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
@@ -42,7 +49,7 @@ export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<Read
   if (findings.length === 0) return
   throw new Failure({
     what: 'the cluster is not healthy, and would not be after a deploy',
-    state: 'nothing was changed on any host',
+    ...NOTHING_CHANGED,
     next: FIX_LISTED_PROBLEMS,
     each: findings.map(describeFinding),
     problems: findingsAsProblems(findings),
@@ -57,7 +64,7 @@ export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<Read
 export const checkReleases = async (
   run: Run,
   plan: ReadyPlan,
-  { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: string },
+  { observed, next, state }: { observed: Observed; next: readonly Stage[]; state: StateFacts },
 ): Promise<void> => {
   const archivesIn = (stages: readonly Stage[]) =>
     stages
@@ -95,7 +102,7 @@ export const requireCaInputs = (
   ].filter((problem) => problem !== undefined)
   if (problems.length === 0) return
   if (!progress.changed) progress.hasInvalidInput = true
-  throw new Failure(invalidInputFacts(problems.length, problems, describeStateBeforeStep()))
+  throw new Failure(invalidInputFacts(problems.length, problems, NOTHING_CHANGED.state))
 }
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {

@@ -1,5 +1,13 @@
 import { setMaxListeners } from 'node:events'
-import { Failure, type FailureFacts, failureHead, RUN_AGAIN, RESUME, stepIn } from '../../failure.js'
+import {
+  Failure,
+  type FailureFacts,
+  failureHead,
+  RUN_AGAIN,
+  RESUME,
+  stepIn,
+  NOTHING_CHANGED,
+} from '../../failure.js'
 import type { PatientReason } from '../../time/abort.js'
 import type { Progress } from '../run.js'
 
@@ -149,7 +157,7 @@ export const abortedRunFailure = (
   const isOnlyTheAbort = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError')
   // Running a restore again is only one of its ways on.
   const isRestore = facts?.kinds?.includes('restore-unfinished')
-  const untouched = progress?.changed ? undefined : 'nothing was changed on any host'
+  const untouched = progress?.changed ? undefined : NOTHING_CHANGED.state
   const at = `${why}${progress?.at ?? 'before it began'}`
   if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
     return new Failure({ ...asOneProblem({ ...ended, why: at, state: untouched }, facts), cause: error })

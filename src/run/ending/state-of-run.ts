@@ -2,8 +2,7 @@
  * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
  * no host was changed is verified here, against the record that also sets the output `changed`.
  */
-import { Failure } from '../../failure.js'
-import { describeStateBeforeStep } from '../../plan/blocked.js'
+import { Failure, NOTHING_CHANGED } from '../../failure.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
 import { foldHousekeeping, stageLines } from '../../report/steps.js'
 import type { Progress } from '../run.js'
@@ -12,11 +11,12 @@ type Work = Pick<Progress, 'begunStages' | 'undone'>
 
 /** Returns `error`, with the run's changes in place of any claim that there were none. */
 export const withChangesOfRun = (error: unknown, { begunStages = [], undone = [] }: Work): unknown => {
-  const noChange = describeStateBeforeStep()
-  const state = error instanceof Failure ? error.facts.state : undefined
-  if (!(error instanceof Failure) || begunStages.length === 0 || !state?.includes(noChange)) return error
+  if (!(error instanceof Failure) || begunStages.length === 0) return error
+  const { state = '', noChangeAt } = error.facts
+  if (noChangeAt === undefined) return error
+  const [before, after] = [state.slice(0, noChangeAt), state.slice(noChangeAt + NOTHING_CHANGED.state.length)]
   const changes = describeChanges(begunStages, undone).join('; ')
-  return error.withFacts({ state: state.replace(noChange, () => `${changes}; nothing else was changed`) })
+  return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` })
 }
 
 const describeChanges = (stages: readonly Stage[], undone: readonly string[]): readonly string[] => {

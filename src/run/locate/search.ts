@@ -4,7 +4,13 @@ import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
 import { type Discovery, USUAL_PEER_PORT } from '../../cluster/places.js'
-import { Failure, type FailureFacts, FIX_LISTED_PROBLEMS, listOfProblems } from '../../failure.js'
+import {
+  Failure,
+  type FailureFacts,
+  FIX_LISTED_PROBLEMS,
+  listOfProblems,
+  NOTHING_CHANGED,
+} from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { findDestroyed } from '../../host/destroy.js'
 import { runEtcdctl } from '../../host/etcdctl.js'
@@ -18,7 +24,7 @@ import type { DiscoveryContext } from '../run.js'
 import { makeSite } from './sites.js'
 
 export const failureBeforeAnyChange = (facts: FailureFacts): Failure =>
-  new Failure({ ...facts, state: 'nothing was changed on any host' })
+  new Failure({ ...facts, ...NOTHING_CHANGED })
 
 /** A host with the member that the inputs have for it, and all its etcds. */
 export interface SearchedHost extends HostEtcds {

@@ -5,12 +5,12 @@ import type { ChosenSnapshot, RestoreAsked } from '../../cluster/data/snapshots.
 import { describeSnapshotContents, prefixRange, widestPrefixes } from '../../cluster/keys/keys.js'
 import { prefixesInQuestion, settlePrefixes } from '../../cluster/keys/prefixes.js'
 import type { Member } from '../../cluster/member.js'
+import { NOTHING_CHANGED } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
 import { withScratchFolder } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { type KeyStores, surveyPrefixes } from '../../observe/compare-keys.js'
 import { clusterKeys, countKeysIn } from '../../observe/keys.js'
-import { describeStateBeforeStep } from '../../plan/blocked.js'
 import {
   doAllMembersServe,
   planRestoreKeys,
@@ -55,7 +55,7 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
     await withOpenSnapshot(observe, place, source, (scratch) =>
       planAndWriteKeys(observe, place, source.snapshot, scratch),
     ).catch((error: unknown) => {
-      throw run.progress.plan === undefined ? withState(error, describeStateBeforeStep()) : error
+      throw run.progress.plan === undefined ? withState(error, NOTHING_CHANGED) : error
     })
   })
 }
@@ -151,7 +151,7 @@ const planAndWriteKeys = async (
   const context = createApplyContext(run, plan, {
     ...hosts,
     undone: [],
-    untouched: describeStateBeforeStep(),
+    untouched: NOTHING_CHANGED,
   })
   await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
   if (doAllMembersServe(desired, observed)) await close()

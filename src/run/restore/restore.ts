@@ -18,14 +18,14 @@ import {
 } from '../../cluster/data/restore-record.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
-import { Failure, stepIn } from '../../failure.js'
+import { Failure, stepIn, NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { readMemberRows } from '../../host/data.js'
 import { sinceRestore } from '../../host/history.js'
 import { readRestoreTraces } from '../../host/restore.js'
 import { withScratchFolder } from '../../host/scratch-member.js'
 import type { Site } from '../../host/site.js'
 import { pastRevision } from '../../observe/past-revision.js'
-import { blockedFailure, describeStateBeforeStep } from '../../plan/blocked.js'
+import { blockedFailure } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { etcdsOn } from '../../plan/other-etcds/neighbours.js'
 import type { Finding, Plan, ReadyPlan } from '../../plan/plan.js'
@@ -125,12 +125,14 @@ const readRestoreFactsOfHost = async (
   }
 }
 
-const unchangedStateOfRestore = ({ traces }: RestoreObservation): string => {
-  if (!traces.some(({ record }) => isRestoreUnfinished(record))) return describeStateBeforeStep()
+const unchangedStateOfRestore = ({ traces }: RestoreObservation): StateFacts => {
+  if (!traces.some(({ record }) => isRestoreUnfinished(record))) return NOTHING_CHANGED
   const state = 'this run changed nothing, and the earlier restore is still unfinished'
   return traces.some(({ record }) => record?.phase === 'committed')
-    ? state
-    : `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`
+    ? { state }
+    : {
+        state: `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`,
+      }
 }
 
 /** Prints and returns a plan with its digest, and drops the facts for a replay. Throws if blocked. */

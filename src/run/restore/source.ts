@@ -18,6 +18,7 @@ import {
   snapshotFileProblem,
   minorOfDatabase,
 } from '../../etcd/storage/snapshot-file.js'
+import { NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../../host/stored-snapshots.js'
 import {
   chooseSnapshot,
@@ -175,7 +176,7 @@ const sourceAtHostPath = async (
  */
 const openAndLogSnapshotSource = (
   run: Run,
-  state: string,
+  state: string | StateFacts,
   open: () => Promise<SnapshotSource>,
 ): Promise<SnapshotSource> =>
   run.part('Check the snapshot', async () => {
@@ -241,7 +242,7 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
     }
   }
   return (sessions, context) =>
-    openAndLogSnapshotSource(run, 'nothing was changed on any host', async () => {
+    openAndLogSnapshotSource(run, NOTHING_CHANGED, async () => {
       const { placed = run, pinned, destroyedId } = context
       const clusterId = clusterMeant(context)
       const open = (): Promise<SnapshotSource> => {
