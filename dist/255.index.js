@@ -3452,7 +3452,7 @@ const mustNotBeCommitted = async ({ unchangedState }, host) => {
 		what: 'the restore cannot be cancelled',
 		where: host.member.name,
 		why: 'this host has committed it since the plan was made',
-		state: unchangedState,
+		...unchangedState,
 		next: restore_record/* FINISH_COMMITTED_RESTORE */.Cp.next,
 		advice: [restore_record/* FINISH_COMMITTED_RESTORE */.Cp.advice],
 		kinds: ['restore-committed'],
@@ -8671,8 +8671,6 @@ const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
 	return stages.some(({ kind }) => planners/* STAGES */.an[kind].stagesFiles) ? clearStagedOnFailure(context, part) : part();
 };
 
-// EXTERNAL MODULE: ./src/plan/blocked.ts
-var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
@@ -8913,7 +8911,7 @@ const signAhead = async (run, stages, context) => {
 		if (!failed)
 			return run.ci.info(`signed for ${members.join(', ')}`);
 		const reason = failed.reason;
-		const state = run.progress.changed ? 'no certificate was sent' : 'nothing was changed on any host';
+		const state = run.progress.changed ? 'no certificate was sent' : src_failure/* NOTHING_CHANGED */.Dh;
 		throw reason instanceof src_failure/* Failure */.HR ? reason.withState(state) : reason;
 	});
 };
@@ -9659,6 +9657,8 @@ const revisionAndIndexOf = ({ pages, lastKeys }) => {
 	};
 };
 
+// EXTERNAL MODULE: ./src/plan/blocked.ts
+var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/guards/guards.ts + 1 modules
 var guards = __webpack_require__(38491);
 // EXTERNAL MODULE: ./src/plan/guards/identity.ts
@@ -10740,7 +10740,7 @@ const backup_backup = (asked) => asked.inputs.desired.endpoints.length > 0
 	? backupFromRunner(asked)
 	: (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
 		const { observed, plan } = await decideBackup(asked, run, sites);
-		const hosts = { observed, sites, cleanupSites, undone: [], untouched: (0,blocked/* describeStateBeforeStep */.OE)() };
+		const hosts = { observed, sites, cleanupSites, undone: [], untouched: src_failure/* NOTHING_CHANGED */.Dh };
 		await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts));
 	});
 
@@ -11493,7 +11493,7 @@ const restartOrReboot = (operation) => (asked) => (0,observation/* withCluster *
 		return;
 	const run = (0,run_run/* runFor */.PJ)(seen.run, target);
 	const end = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
-	const hosts = { observed, sites, cleanupSites, undone: [], untouched: (0,blocked/* describeStateBeforeStep */.OE)() };
+	const hosts = { observed, sites, cleanupSites, undone: [], untouched: src_failure/* NOTHING_CHANGED */.Dh };
 	const find = (0,for_changes/* newMemberFinder */.P)(asked, sites);
 	const observeAgain = async () => {
 		const { desired, ...found } = await find();
@@ -11947,6 +11947,7 @@ const findByPath = async ({ progress }, sessions, path) => {
 
 
 
+
 const requireIntactSnapshot = (found, facts, { allowUnhashed }) => {
 	const { name, member, path, release } = found;
 	const { sha256, size, digestMatches: hasHash } = facts;
@@ -12062,7 +12063,7 @@ const prepareSource = async (run) => {
 			return Promise.resolve(source);
 		};
 	}
-	return (sessions, context) => openAndLogSnapshotSource(run, 'nothing was changed on any host', async () => {
+	return (sessions, context) => openAndLogSnapshotSource(run, src_failure/* NOTHING_CHANGED */.Dh, async () => {
 		const { placed = run, pinned, destroyedId } = context;
 		const clusterId = clusterMeant(context);
 		const open = () => {
@@ -12123,7 +12124,7 @@ const restoreKeys = async (asked) => {
 		const observe = { run, sites, cleanupSites, observed };
 		const place = chooseHostForKeyRestore(observe, source.snapshot);
 		await withOpenSnapshot(observe, place, source, (scratch) => planAndWriteKeys(observe, place, source.snapshot, scratch)).catch((error) => {
-			throw run.progress.plan === undefined ? (0,apply_context/* withState */.Q2)(error, (0,blocked/* describeStateBeforeStep */.OE)()) : error;
+			throw run.progress.plan === undefined ? (0,apply_context/* withState */.Q2)(error, src_failure/* NOTHING_CHANGED */.Dh) : error;
 		});
 	});
 };
@@ -12184,7 +12185,7 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 	const context = createApplyContext(run, plan, {
 		...hosts,
 		undone: [],
-		untouched: (0,blocked/* describeStateBeforeStep */.OE)(),
+		untouched: src_failure/* NOTHING_CHANGED */.Dh,
 	});
 	await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
 	if (doAllMembersServe(desired, observed))
@@ -13003,11 +13004,13 @@ const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 };
 const unchangedStateOfRestore = ({ traces }) => {
 	if (!traces.some(({ record }) => (0,restore_record/* isRestoreUnfinished */.sz)(record)))
-		return (0,blocked/* describeStateBeforeStep */.OE)();
+		return src_failure/* NOTHING_CHANGED */.Dh;
 	const state = 'this run changed nothing, and the earlier restore is still unfinished';
 	return traces.some(({ record }) => record?.phase === 'committed')
-		? state
-		: `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`;
+		? { state }
+		: {
+			state: `${state} (while no host has committed it, deploy with cancel-restore: true keeps the old cluster)`,
+		};
 };
 const publishRestorePlan = (situation, plan) => {
 	const target = { ...situation.desired, waypoints: [], isFinal: true };
@@ -13156,4 +13159,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1639,7 +1639,7 @@ const surveyHosts = async ({ given, inherited }, sessions, around) => {
 	}
 	const { inputs, desired, plan, warnings, clusterId } = result;
 	if (plan.kind === 'blocked')
-		throw (0,blocked/* blockedFailure */.Lg)(plan, 'a deploy would be refused');
+		throw (0,blocked/* blockedFailure */.Lg)(plan, { state: 'a deploy would be refused' });
 	for (const warning of new Set([...warnings, ...(plan.warnings ?? []).map(src_message/* renderMessage */.e4)]))
 		dialog.print(`Warning: ${warning}`);
 	return {
@@ -2102,4 +2102,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

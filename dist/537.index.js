@@ -285,7 +285,7 @@ const requireDeployToPass = async (run, observed, plan) => {
 	if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
 		for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
 			run.ci.warning(warning);
-	await checkReleases(run, plan, { observed, next: [], state: (0,blocked/* describeStateBeforeStep */.OE)() });
+	await checkReleases(run, plan, { observed, next: [], state: failure/* NOTHING_CHANGED */.Dh });
 };
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
 const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
@@ -296,7 +296,7 @@ const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
 		return;
 	throw new failure/* Failure */.HR({
 		what: 'the cluster is not healthy, and would not be after a deploy',
-		state: 'nothing was changed on any host',
+		...failure/* NOTHING_CHANGED */.Dh,
 		next: failure/* FIX_LISTED_PROBLEMS */.LR,
 		each: findings.map(blocked/* describeFinding */.jb),
 		problems: (0,blocked/* findingsAsProblems */.bG)(findings),
@@ -325,7 +325,7 @@ const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
 		return;
 	if (!progress.changed)
 		progress.hasInvalidInput = true;
-	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, (0,blocked/* describeStateBeforeStep */.OE)()));
+	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, failure/* NOTHING_CHANGED */.Dh.state));
 };
 const needsSigner = (inputs, hosts, stages) => {
 	const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
@@ -802,4 +802,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

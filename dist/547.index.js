@@ -484,20 +484,22 @@ const performAfterApproval = async (inputs, approval) => {
 	}
 	const confirm = confirmOf(asked) || plan.needsConfirm || (asked.destroy ? ANY_CLUSTER_ID : '');
 	const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest };
-	const doing = start({ ...inputs, desired: approved }, log.second);
+	const asksAgain = asked.expectPlan === '' && plan.openEnd !== undefined;
+	const doing = start({ ...inputs, desired: approved, asksAgain }, log.second);
 	await (0,operations/* performOperation */.R)(doing, asked).catch((error) => {
 		if (asked.expectPlan !== '' || !isNotApproved(error))
 			throw error;
-		if (plan.openEnd === undefined || !doing.progress.changed)
+		if (!asksAgain || !doing.progress.changed)
 			throw inWordsOfApproval(error);
 		return performRest(inputs, approval, doing.progress);
 	});
 };
 const performRest = async (inputs, approval, earlier) => {
-	const { changed, before, applied, begunStages, undone, snapshot } = earlier;
+	// The new run has its own position and plan.
+	const { at, plan, planDigest, recorded, ...results } = earlier;
 	const start = (next, ci) => {
 		const run = approval.start(next, ci);
-		Object.assign(run.progress, { changed, before, applied, begunStages, undone, snapshot });
+		Object.assign(run.progress, results);
 		return run;
 	};
 	await performAfterApproval(inputs, { ...approval, start }).catch((error) => {
@@ -524,17 +526,16 @@ const deletesMoreThanUsual = ({ stages }, { recorded }, given) => {
 };
 const requireApproval = async (asked, shown, { prompt, clusterName }) => {
 	const { summary, needsConfirm } = shown;
-	const state = (0,blocked/* describeStateBeforeStep */.OE)();
 	const toType = confirmOf(asked) === '' ? (needsConfirm ?? (asked.destroy && clusterName)) : undefined;
 	if (prompt === undefined) {
 		throw new failure/* Failure */.HR({
 			what: `${asked.operation} asks before it changes ${clusterName}, and there is no terminal`,
 			why: `its plan is: ${summary}`,
-			state,
+			...failure/* NOTHING_CHANGED */.Dh,
 			next: `to skip the confirmation, add --yes${toType ? ` --confirm ${needsConfirm ?? ANY_CLUSTER_ID}` : ''}`,
 		});
 	}
-	const refusal = (why) => new failure/* Failure */.HR({ what: `${asked.operation} was not approved`, why, state });
+	const refusal = (why) => new failure/* Failure */.HR({ what: `${asked.operation} was not approved`, why, ...failure/* NOTHING_CHANGED */.Dh });
 	const ask = (question) => prompt(question).catch(() => {
 		throw refusal('the question was cancelled');
 	});
@@ -1834,4 +1835,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -303,7 +303,7 @@ const refusedDigestFailure = (plan, digest, asked) => {
 			cause,
 			`this plan has the digest ${digest}, expect-plan is ${asked.expectPlan}`,
 		].join('; '),
-		state: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStateBeforeStep */ .OE)(),
+		..._failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NOTHING_CHANGED */ .Dh,
 		...again,
 		next: `${condition}${again.next}`,
 		kinds: [_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .PLAN_NOT_APPROVED */ .mB],
@@ -672,9 +672,10 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
 		run.ci.info('the rest is planned after that');
 		return decision;
 	}
+	const isShownLater = run.inputs.asksAgain === true && run.progress.changed;
 	if (done === undefined) {
 		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
-		const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan });
+		const digest = !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan });
 		if (!approved)
 			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, asked);
 		return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true };
@@ -688,7 +689,8 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
 	if (done.plan.openEnd === undefined)
 		for (const difference of comparison.differences)
 			run.ci.info(`not in the plan that was shown: ${difference}`);
-	publishPlan(run, observed, planned);
+	if (!isShownLater)
+		publishPlan(run, observed, planned);
 	if (asked.expectPlan !== '')
 		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, done.plan);
 	return { ...decision, isPublished: true };
@@ -1221,4 +1223,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -849,7 +849,7 @@ const changeWaveByWave = async (fleet, word, clusters) => {
 	const pace = atOnce > 1 ? `up to ${atOnce} at the same time` : 'wave by wave';
 	const question = `Change ${changing.size} of ${(0,src_text/* count */.U9)(clusters.length, 'cluster')}, ${pace}?`;
 	if (changing.size > 0 && !commandLine.yes && !(await confirm?.(question)))
-		throw new src_failure/* Failure */.HR({ what: `${word} was not approved`, state: 'nothing was changed on any host' });
+		throw new src_failure/* Failure */.HR({ what: `${word} was not approved`, ...src_failure/* NOTHING_CHANGED */.Dh });
 	// A cluster without work is run too: its health check decides whether the next wave starts.
 	const approval = (name) => [
 		`--expect-plan=${plans.get(name)?.plan?.digest ?? ''}`,
@@ -995,4 +995,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

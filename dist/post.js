@@ -3190,6 +3190,7 @@ const maskMessage = (message, mask) => {
 
 ;// CONCATENATED MODULE: ./src/failure.ts
 
+const NOTHING_CHANGED = { state: 'nothing was changed on any host', noChangeAt: 0 };
 const FIX_LISTED_PROBLEMS = 'fix the problems listed here, then run again';
 const errorChain = (error) => error instanceof Error
 	? [error, ...(error instanceof AggregateError ? error.errors : [error.cause]).flatMap(errorChain)]
@@ -3217,6 +3218,7 @@ const replaceFacts = (facts, more = {}) => ({
 	...('next' in more && { nextRun: undefined, fixFirst: undefined }),
 	...('what' in more && { whatInParts: undefined }),
 	...('why' in more && { causes: undefined }),
+	...('state' in more && { noChangeAt: undefined }),
 	...more,
 });
 class failure_Failure extends Error {
@@ -3229,8 +3231,12 @@ class failure_Failure extends Error {
 	withFacts(more) {
 		return new failure_Failure(replaceFacts(this.facts, more));
 	}
-	withState(state) {
-		return new failure_Failure({ ...this.facts, state: this.facts.state ? `${this.facts.state}, ${state}` : state });
+	withState(more) {
+		const added = typeof more === 'string' ? { state: more } : more;
+		const before = this.facts.state ? `${this.facts.state}, ` : '';
+		const addedAt = added.noChangeAt === undefined ? undefined : before.length + added.noChangeAt;
+		const noChangeAt = this.facts.noChangeAt ?? addedAt;
+		return new failure_Failure({ ...this.facts, state: `${before}${added.state}`, noChangeAt });
 	}
 }
 class NoAnswer extends (/* unused pure expression or super */ null && (Error)) {

@@ -255,6 +255,8 @@ export interface Inputs {
   readonly origins?: Readonly<Partial<Record<string, string>>>
   /** The cluster's name in etcd-clusters.yml, if it came from there. */
   readonly clusterName?: string
+  /** If this run refuses a plan after a change, the CLI shows that plan and asks again. */
+  readonly asksAgain?: boolean
   /** Sentences the user should see though the run goes on. */
   readonly warnings: readonly string[]
 }

@@ -66,20 +66,22 @@ export const performAfterApproval = async (inputs: Inputs, approval: Approval): 
   }
   const confirm = confirmOf(asked) || plan.needsConfirm || (asked.destroy ? ANY_CLUSTER_ID : '')
   const approved = { ...withConfirm(asked, confirm), expectPlan: asked.expectPlan || planDigest }
-  const doing = start({ ...inputs, desired: approved }, log.second)
+  const asksAgain = asked.expectPlan === '' && plan.openEnd !== undefined
+  const doing = start({ ...inputs, desired: approved, asksAgain }, log.second)
   await performOperation(doing, asked).catch((error: unknown) => {
     if (asked.expectPlan !== '' || !isNotApproved(error)) throw error
-    if (plan.openEnd === undefined || !doing.progress.changed) throw inWordsOfApproval(error)
+    if (!asksAgain || !doing.progress.changed) throw inWordsOfApproval(error)
     return performRest(inputs, approval, doing.progress)
   })
 }
 
 /** Continues as a new run, whose report and errors include what the earlier run has done. */
 const performRest = async (inputs: Inputs, approval: Approval, earlier: Progress): Promise<void> => {
-  const { changed, before, applied, begunStages, undone, snapshot } = earlier
+  // The new run has its own position and plan.
+  const { at, plan, planDigest, recorded, ...results } = earlier
   const start: Approval['start'] = (next, ci) => {
     const run = approval.start(next, ci)
-    Object.assign(run.progress, { changed, before, applied, begunStages, undone, snapshot })
+    Object.assign(run.progress, results)
     return run
   }
   await performAfterApproval(inputs, { ...approval, start }).catch((error: unknown) => {

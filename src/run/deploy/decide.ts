@@ -61,9 +61,11 @@ export const decideNextStep = (
     run.ci.info('the rest is planned after that')
     return decision
   }
+  const isShownLater = run.inputs.asksAgain === true && run.progress.changed
   if (done === undefined) {
     const approved = approvedPlan(run, observed, { plan, target })
-    const digest = publishPlan(run, observed, { ...planned, plan: approved ?? plan })
+    const digest =
+      !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan })
     if (!approved) throw refusedDigestFailure(plan, digest, asked)
     return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true }
   }
@@ -76,7 +78,7 @@ export const decideNextStep = (
   if (done.plan.openEnd === undefined)
     for (const difference of comparison.differences)
       run.ci.info(`not in the plan that was shown: ${difference}`)
-  publishPlan(run, observed, planned)
+  if (!isShownLater) publishPlan(run, observed, planned)
   if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
   return { ...decision, isPublished: true }
 }

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 831;
-exports.ids = [831];
+exports.id = 471;
+exports.ids = [471];
 exports.modules = {
 
 /***/ 52243:
@@ -1758,7 +1758,7 @@ const lowestVersion = (texts) => {
 
 /***/ }),
 
-/***/ 38831:
+/***/ 84471:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -1780,6 +1780,8 @@ const rerunWarning = (env) => Number(env['GITHUB_RUN_ATTEMPT']) > 1 && !env['GIT
 
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
+// EXTERNAL MODULE: ./src/inputs/table.ts
+var table = __webpack_require__(85541);
 // EXTERNAL MODULE: ./src/failure.ts
 var src_failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/inputs/forge.ts
@@ -1790,41 +1792,10 @@ var read = __webpack_require__(23475);
 var secrets = __webpack_require__(73332);
 // EXTERNAL MODULE: ./src/inputs/source.ts + 1 modules
 var inputs_source = __webpack_require__(70756);
-// EXTERNAL MODULE: ./src/inputs/table.ts
-var table = __webpack_require__(85541);
 // EXTERNAL MODULE: ./src/place.ts
 var src_place = __webpack_require__(59252);
-// EXTERNAL MODULE: ./src/plan/plan-kind.ts
-var plan_kind = __webpack_require__(93095);
-// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
-var error_layout = __webpack_require__(96216);
-// EXTERNAL MODULE: ./src/report/json.ts
-var json = __webpack_require__(32794);
-;// CONCATENATED MODULE: ./src/report/member-states.ts
-const memberStateLines = (names, { changed, before, lastSeen = [] }) => {
-	if (!changed || names.length === 0)
-		return [];
-	const stateOf = (name) => {
-		const seen = lastSeen.find(({ member }) => member === name);
-		const was = before?.find(({ member }) => member === name)?.version;
-		if (seen === undefined)
-			return `not checked since the change began${was ? ` (was ${was})` : ''}`;
-		const { ready, state, version, isLeader } = seen;
-		return [
-			ready ? 'healthy' : state === '' ? 'host does not respond' : `unhealthy (service ${state})`,
-			...(version === '' ? [] : [`etcd ${version}${was && was !== version ? ` (was ${was})` : ''}`]),
-			...(isLeader ? ['leader'] : []),
-		].join(', ');
-	};
-	return ['Last known state of each member:', ...names.map((name) => `  ${name}: ${stateOf(name)}`)];
-};
-
 // EXTERNAL MODULE: ./src/report/redact.ts
 var report_redact = __webpack_require__(20649);
-// EXTERNAL MODULE: ./src/run/ending/cancel.ts
-var cancel = __webpack_require__(60603);
-// EXTERNAL MODULE: ./src/run/ending/clean-up.ts
-var clean_up = __webpack_require__(15744);
 // EXTERNAL MODULE: external "node:fs/promises"
 var promises_ = __webpack_require__(51455);
 // EXTERNAL MODULE: external "node:path"
@@ -1835,6 +1806,8 @@ var files = __webpack_require__(52243);
 var annotations = __webpack_require__(856);
 // EXTERNAL MODULE: ./src/report/diagnosis.ts
 var diagnosis = __webpack_require__(12471);
+// EXTERNAL MODULE: ./src/report/json.ts
+var json = __webpack_require__(32794);
 // EXTERNAL MODULE: ./src/health/verdict.ts
 var health_verdict = __webpack_require__(10415);
 ;// CONCATENATED MODULE: ./src/report/junit.ts
@@ -1980,8 +1953,128 @@ const limitAnnotations = (ci) => {
 	};
 };
 
+// EXTERNAL MODULE: ./src/runner/archive.ts + 2 modules
+var archive = __webpack_require__(15412);
+;// CONCATENATED MODULE: ./src/job.ts
+
+
+
+
+
+
+
+
+
+
+const openJob = async (commandLine) => {
+	const startedAt = new Date();
+	const { env, stdout, stderr } = process;
+	const system = (0,port/* detectSystem */.PS)(env);
+	const place = (0,src_place/* detectPlace */.Z)(system, env, commandLine.resultsDir);
+	const keeper = (0,report_redact/* makeSecretRegistry */.yK)();
+	const annotations = limitAnnotations(await (0,ci_open/* openCi */.l)(system, {
+		redact: keeper.redact,
+		env,
+		stderr,
+		folder: place.resultsDir,
+		stdout: commandLine.json ? stderr : stdout,
+	}));
+	const { ci } = annotations;
+	ci.state(port/* STATE */.c4.partial, archive/* PARTIAL */.yP);
+	const keepSecret = (secret) => {
+		keeper.keep(secret);
+		for (const part of (0,report_redact/* maskableLines */.Wi)(secret))
+			ci.mask(part);
+	};
+	const source = (0,inputs_source/* collectInputTexts */.DD)({
+		env,
+		commandLine,
+		plugin: system === 'woodpecker',
+		readFile: inputs_source/* readTextFile */.Gu,
+		...(!commandLine.all && { where: (0,port/* isInCi */._F)(env) ? 'ci' : 'terminal' }),
+		...(system === 'command-line' && {
+			fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
+		}),
+	});
+	for (const secret of (0,secrets/* secretTexts */.V)(source.read))
+		keepSecret(secret);
+	return { startedAt, system, place, keeper, keepSecret, annotations, ci, source };
+};
+const withInputsOfLaterDeploy = (job) => {
+	const { source } = job;
+	if (source.read('operation') !== 'plan' || process.env[table/* PLANS_FOR */.XW] !== 'deploy')
+		return job;
+	const read = (name) => (name === 'operation' ? 'deploy' : source.read(name));
+	return { ...job, source: { ...source, read }, onlyPlans: true };
+};
+const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) => {
+	for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings)
+		ci.warning(warning);
+	// Without its cluster, every input that the file was to give would be reported as missing.
+	if (source.file && !source.cluster)
+		throw (0,table/* inputFailure */.vQ)(source.problems);
+	const inputs = (0,read/* readInputs */.Ko)(source.read, process.env, startedAt, {
+		...source,
+		keyring,
+		secrets: system === 'github' ? table/* BY_WORKFLOW */.gX : system === 'gitlab' ? table/* BY_GITLAB */.Ol : table/* BY_VARIABLE */.Jm,
+	});
+	const knownHosts = source.from['ssh-known-hosts'];
+	if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
+		(ci.aside ?? ci.info)(`Host keys are checked against ${knownHosts}.`);
+	for (const warning of inputs.warnings)
+		ci.warning(warning);
+	return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs;
+};
+
+;// CONCATENATED MODULE: ./src/report/member-states.ts
+const memberStateLines = (names, { changed, before, lastSeen = [] }) => {
+	if (!changed || names.length === 0)
+		return [];
+	const stateOf = (name) => {
+		const seen = lastSeen.find(({ member }) => member === name);
+		const was = before?.find(({ member }) => member === name)?.version;
+		if (seen === undefined)
+			return `not checked since the change began${was ? ` (was ${was})` : ''}`;
+		const { ready, state, version, isLeader } = seen;
+		return [
+			ready ? 'healthy' : state === '' ? 'host does not respond' : `unhealthy (service ${state})`,
+			...(version === '' ? [] : [`etcd ${version}${was && was !== version ? ` (was ${was})` : ''}`]),
+			...(isLeader ? ['leader'] : []),
+		].join(', ');
+	};
+	return ['Last known state of each member:', ...names.map((name) => `  ${name}: ${stateOf(name)}`)];
+};
+
+// EXTERNAL MODULE: ./src/run/ending/cancel.ts
+var cancel = __webpack_require__(60603);
+// EXTERNAL MODULE: ./src/run/ending/clean-up.ts
+var clean_up = __webpack_require__(15744);
+// EXTERNAL MODULE: ./src/git.ts
+var git = __webpack_require__(71243);
+// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
+var chosen_cluster = __webpack_require__(81476);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
+// EXTERNAL MODULE: ./src/plan/plan-kind.ts
+var plan_kind = __webpack_require__(93095);
+// EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
+var error_layout = __webpack_require__(96216);
+// EXTERNAL MODULE: external "node:crypto"
+var external_node_crypto_ = __webpack_require__(77598);
+// EXTERNAL MODULE: ./src/health/latency.ts
+var latency = __webpack_require__(42480);
+;// CONCATENATED MODULE: ./src/health/quorum.ts
+
+const hasQuorum = ({ endpoints }) => endpoints.some(latency/* hasServedRead */.SJ);
+
+// EXTERNAL MODULE: ./src/health/rules/maintenance.ts
+var maintenance = __webpack_require__(35177);
+// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
+var looks_secret = __webpack_require__(77190);
+// EXTERNAL MODULE: ./src/report/markdown.ts
+var markdown = __webpack_require__(54285);
+// EXTERNAL MODULE: ./src/text.ts
+var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/run/ending/spent-approval.ts
 
 
@@ -2027,26 +2120,6 @@ const adviseAfterApprovedRun = (operation, progress, { failure, commandFor }, is
 	};
 };
 
-// EXTERNAL MODULE: ./src/git.ts
-var git = __webpack_require__(71243);
-// EXTERNAL MODULE: ./src/inputs/chosen-cluster.ts
-var chosen_cluster = __webpack_require__(81476);
-// EXTERNAL MODULE: external "node:crypto"
-var external_node_crypto_ = __webpack_require__(77598);
-// EXTERNAL MODULE: ./src/health/latency.ts
-var latency = __webpack_require__(42480);
-;// CONCATENATED MODULE: ./src/health/quorum.ts
-
-const hasQuorum = ({ endpoints }) => endpoints.some(latency/* hasServedRead */.SJ);
-
-// EXTERNAL MODULE: ./src/health/rules/maintenance.ts
-var maintenance = __webpack_require__(35177);
-// EXTERNAL MODULE: ./src/inputs/looks-secret.ts
-var looks_secret = __webpack_require__(77190);
-// EXTERNAL MODULE: ./src/report/markdown.ts
-var markdown = __webpack_require__(54285);
-// EXTERNAL MODULE: ./src/text.ts
-var src_text = __webpack_require__(48992);
 ;// CONCATENATED MODULE: ./src/run/ending/notification.ts
 
 
@@ -2244,13 +2317,12 @@ const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 	const subject = `${clusterNames(given)[0]} ${(0,operations/* operationWord */.MW)({ operation: desired.operation, mode: 'plan' })}`;
 	const { findApproval } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 34911));
 	const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal));
-	const state = (0,blocked/* describeStateBeforeStep */.OE)();
 	if ('unmet' in result) {
 		const next = [result.unmet.next, NEW_PULL_REQUEST].filter(Boolean).join('; otherwise, ');
-		throw new src_failure/* Failure */.HR({ ...result.unmet, state, next, kinds: [blocked/* PLAN_NOT_APPROVED */.mB] });
+		throw new src_failure/* Failure */.HR({ ...result.unmet, ...src_failure/* NOTHING_CHANGED */.Dh, next, kinds: [blocked/* PLAN_NOT_APPROVED */.mB] });
 	}
 	if ('unverified' in result)
-		throw new src_failure/* Failure */.HR({ ...result.unverified, state });
+		throw new src_failure/* Failure */.HR({ ...result.unverified, ...src_failure/* NOTHING_CHANGED */.Dh });
 	ci.info(`${result.reviewer} approved the plan in pull request #${result.pull}: ${result.digest}`);
 	if (result.warning)
 		ci.warning(result.warning);
@@ -2261,10 +2333,72 @@ const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 var run_operations = __webpack_require__(54236);
 // EXTERNAL MODULE: ./src/run/run.ts
 var run_run = __webpack_require__(19240);
-// EXTERNAL MODULE: ./src/runner/archive.ts + 2 modules
-var archive = __webpack_require__(15412);
-// EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
-var failure_kinds = __webpack_require__(26262);
+;// CONCATENATED MODULE: ./src/job-operation.ts
+
+
+
+
+
+
+
+
+
+
+const runOperation = async (job, { yes }) => {
+	const { system, place, startedAt, ci, keepSecret, source } = job;
+	let run;
+	const isAtTerminal = (0,port/* isStartedAtTerminal */.hv)(process.env);
+	const printMemberStates = () => {
+		// In CI, the summary page lists them.
+		if (!isAtTerminal || run === undefined)
+			return;
+		const names = run.inputs.desired.members.map(({ name }) => name);
+		for (const line of memberStateLines(names, run.progress))
+			ci.info(line);
+	};
+	const cancellation = (0,cancel/* watchSignals */.RQ)(process, {
+		isAtTerminal,
+		beforeExit: printMemberStates,
+		say: (line) => ci.info(line),
+		doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
+	});
+	const { signal, abort } = cancellation;
+	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }));
+	const perform = async () => {
+		const clusterName = source.cluster?.name;
+		if ((0,port/* isInCi */._F)(process.env)) {
+			const given = readJobInputs(job);
+			const inputs = given.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L
+				? await withApprovedDigest(start(given), source)
+				: given;
+			return (0,run_operations/* performOperation */.R)(start(inputs), inputs.desired);
+		}
+		const parse = (found, keyring) => readJobInputs({ ...job, source: found }, keyring);
+		if (clusterName !== undefined) {
+			const { performDescribed } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 86973));
+			return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse });
+		}
+		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
+		const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse });
+		return (0,run_operations/* performOperation */.R)(start(inputs, log), inputs.desired);
+	};
+	let failure;
+	try {
+		if (system !== 'github')
+			await (0,clean_up/* removeStaleRunnerFiles */.$e)(place, startedAt);
+		await Promise.race([perform(), cancellation.overdue]);
+	}
+	catch (error) {
+		failure = signal.aborted ? (0,cancel/* abortedRunFailure */.hI)(signal, error, run?.progress) : error;
+		if (!isExpectedError(error) && error instanceof Error)
+			ci.info(error.stack ?? '');
+		if (signal.aborted)
+			printMemberStates();
+	}
+	return { run, failure, signal };
+};
+const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
+
 // EXTERNAL MODULE: ./src/advised-command.ts
 var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/command-line/inputs-used.ts
@@ -2349,9 +2483,7 @@ const optionWords = (name, value) => {
 		.flatMap((line) => (line === '' || line.startsWith('-') ? `--${name}=${line}` : [`--${name}`, line]));
 };
 
-// EXTERNAL MODULE: ./src/terminal/question.ts
-var terminal_question = __webpack_require__(47170);
-;// CONCATENATED MODULE: ./src/main.ts
+;// CONCATENATED MODULE: ./src/job-report.ts
 
 
 
@@ -2366,52 +2498,11 @@ var terminal_question = __webpack_require__(47170);
 
 
 
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const BAD_INPUT = 2;
-const CHANGES = 2;
-const FLUSH_MS = 10_000;
-const FLUSH_CANCELLED_MS = 1000;
-const main = async (commandLine) => {
-	const { stdout, stderr } = process;
-	// A reader of the log that goes away is no reason to leave a member half changed.
-	for (const stream of [stdout, stderr])
-		stream.on('error', () => undefined);
-	const job = await openJob(commandLine);
+const reportResult = async (job, commandLine, result) => {
 	const { system, place, source, startedAt, annotations, ci } = job;
-	const rerun = system === 'github' && rerunWarning(process.env);
-	if (rerun)
-		ci.warning(rerun);
-	if (commandLine.all || (0,table/* isFleetWord */.N7)(source.read('operation')))
-		return runFleetAndExit(job, commandLine);
-	if (system === 'github')
-		prepareNotification(ci, source);
-	const { run, failure: error, signal } = await runOperation(withInputsOfLaterDeploy(job), commandLine);
+	const { run, signal } = result;
 	const { redact } = job.keeper;
-	const invocation = { flags: commandLine.flags, source, env: process.env, redact };
-	// Without a run, the arguments were not validated, and one of them may be a misplaced secret.
-	const ending = {
-		failure: error,
-		commandFor: system === 'command-line' && run ? commandBuilder(invocation) : undefined,
-	};
-	// A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
-	const hasUserDigest = source.read('expect-plan') !== '' && !process.env[table/* PLANS_FOR */.XW];
-	// A refusal of the approval itself has its own advice.
-	const { failure, commandFor } = run && hasUserDigest && run.inputs.desired.expectPlan !== forge/* FROM_PULL_REQUEST */.L
-		? adviseAfterApprovedRun(run.given.operation, run.progress, ending, source.read('expect-plan') === forge/* FROM_PULL_REQUEST */.L)
-		: ending;
+	const { failure, commandFor } = withNextRun(job, commandLine, result);
 	const outcome = (0,run_run/* outcomeOf */.sG)({
 		run,
 		startedAt,
@@ -2438,27 +2529,81 @@ const main = async (commandLine) => {
 	}
 	annotations.end();
 	if (commandLine.json)
-		stdout.write((0,src_text/* visible */.RK)((0,json/* renderReportJson */.BK)(redacted, outputs)));
-	// Only the login shows that a key is missing, because some hosts need none.
-	const isInvalid = run === undefined || run.progress.hasInvalidInput || (0,failure_kinds/* isLoginKeyMissing */.zS)(failure);
-	if (isInvalid && system !== 'github' && !commandLine.exitCode)
+		process.stdout.write((0,src_text/* visible */.RK)((0,json/* renderReportJson */.BK)(redacted, outputs)));
+	return redacted;
+};
+const withNextRun = ({ system, source, keeper }, { flags }, { run, failure }) => {
+	const invocation = { flags, source, env: process.env, redact: keeper.redact };
+	// Without a run, the arguments were not validated, and one of them may be a misplaced secret.
+	const commandFor = system === 'command-line' && run ? commandBuilder(invocation) : undefined;
+	const expectPlan = source.read('expect-plan');
+	// A confirmation prompt and `--all` set the digest themselves, and plan again in the next run.
+	const hasUserDigest = expectPlan !== '' && !process.env[table/* PLANS_FOR */.XW];
+	// A refusal of the approval itself has its own advice.
+	if (!run || !hasUserDigest || run.inputs.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L)
+		return { failure, commandFor };
+	const isFromPullRequest = expectPlan === forge/* FROM_PULL_REQUEST */.L;
+	return adviseAfterApprovedRun(run.given.operation, run.progress, { failure, commandFor }, isFromPullRequest);
+};
+
+// EXTERNAL MODULE: ./src/ssh/failure-kinds.ts
+var failure_kinds = __webpack_require__(26262);
+// EXTERNAL MODULE: ./src/terminal/question.ts
+var terminal_question = __webpack_require__(47170);
+;// CONCATENATED MODULE: ./src/main.ts
+
+
+
+
+
+
+
+
+
+
+
+
+
+const BAD_INPUT = 2;
+const CHANGES = 2;
+const FLUSH_MS = 10_000;
+const FLUSH_CANCELLED_MS = 1000;
+const main = async (commandLine) => {
+	const streams = [process.stdout, process.stderr];
+	// A reader of the log that goes away is no reason to leave a member half changed.
+	for (const stream of streams)
+		stream.on('error', () => undefined);
+	const job = await openJob(commandLine);
+	const rerun = job.system === 'github' && rerunWarning(process.env);
+	if (rerun)
+		job.ci.warning(rerun);
+	const isFleet = commandLine.all || (0,table/* isFleetWord */.N7)(job.source.read('operation'));
+	const end = await (isFleet ? runForFleet(job, commandLine) : runForCluster(job, commandLine));
+	if (end.hasInvalidInput && job.system !== 'github' && !commandLine.exitCode)
 		process.exitCode = BAD_INPUT;
-	if (commandLine.exitCode && outcome.failure === undefined && plansChange(outcome))
+	if (commandLine.exitCode && end.failure === undefined && end.plansChange)
 		process.exitCode = CHANGES;
-	await (0,ci_open/* flushStreams */.k)([stdout, stderr], (0,cancel/* isCancelled */.mm)(signal) ? FLUSH_CANCELLED_MS : FLUSH_MS);
+	await (0,ci_open/* flushStreams */.k)(streams, end.wasCancelled ? FLUSH_CANCELLED_MS : FLUSH_MS);
 	// A socket that is slow to close must not keep the job waiting.
 	process.exit();
 };
-const withInputsOfLaterDeploy = (job) => {
-	const { source } = job;
-	if (source.read('operation') !== 'plan' || process.env[table/* PLANS_FOR */.XW] !== 'deploy')
-		return job;
-	const read = (name) => (name === 'operation' ? 'deploy' : source.read(name));
-	return { ...job, source: { ...source, read }, onlyPlans: true };
+const runForCluster = async (job, commandLine) => {
+	if (job.system === 'github')
+		prepareNotification(job.ci, job.source);
+	const result = await runOperation(withInputsOfLaterDeploy(job), commandLine);
+	const { operation, plan } = await reportResult(job, commandLine, result);
+	const { run, failure, signal } = result;
+	return {
+		failure,
+		// Only the login shows that a key is missing, because some hosts need none.
+		hasInvalidInput: run === undefined || run.progress.hasInvalidInput || (0,failure_kinds/* isLoginKeyMissing */.zS)(failure),
+		plansChange: (0,operations/* isPlanOnly */.Mr)(operation) && plan !== undefined && (0,plan_kind/* planKind */.yM)(plan) !== 'none',
+		wasCancelled: (0,cancel/* isCancelled */.mm)(signal),
+	};
 };
-const runFleetAndExit = async (job, commandLine) => {
+const runForFleet = async (job, commandLine) => {
 	const { ci, system } = job;
-	const { env, execArgv, argv, stdout, stderr } = process;
+	const { env, execArgv, argv } = process;
 	const prompt = (0,terminal_question/* promptOfProcess */.B)();
 	if (system !== 'github')
 		for (const warning of job.source.warnings)
@@ -2474,121 +2619,9 @@ const runFleetAndExit = async (job, commandLine) => {
 		confirm: prompt && ((question) => (0,terminal_question/* askYesOrNo */.v)(prompt, question)),
 	});
 	job.annotations.end();
-	if (end.hasInvalidInput && system !== 'github' && !commandLine.exitCode)
-		process.exitCode = BAD_INPUT;
-	if (commandLine.exitCode && end.failure === undefined && end.plansChange)
-		process.exitCode = CHANGES;
 	ci.state(port/* STATE */.c4.finished, 'true');
-	await (0,ci_open/* flushStreams */.k)([stdout, stderr], FLUSH_MS);
-	process.exit();
+	return end;
 };
-const openJob = async (commandLine) => {
-	const startedAt = new Date();
-	const { env, stdout, stderr } = process;
-	const system = (0,port/* detectSystem */.PS)(env);
-	const place = (0,src_place/* detectPlace */.Z)(system, env, commandLine.resultsDir);
-	const keeper = (0,report_redact/* makeSecretRegistry */.yK)();
-	const annotations = limitAnnotations(await (0,ci_open/* openCi */.l)(system, {
-		redact: keeper.redact,
-		env,
-		stderr,
-		folder: place.resultsDir,
-		stdout: commandLine.json ? stderr : stdout,
-	}));
-	const { ci } = annotations;
-	ci.state(port/* STATE */.c4.partial, archive/* PARTIAL */.yP);
-	const keepSecret = (secret) => {
-		keeper.keep(secret);
-		for (const part of (0,report_redact/* maskableLines */.Wi)(secret))
-			ci.mask(part);
-	};
-	const source = (0,inputs_source/* collectInputTexts */.DD)({
-		env,
-		commandLine,
-		plugin: system === 'woodpecker',
-		readFile: inputs_source/* readTextFile */.Gu,
-		...(!commandLine.all && { where: (0,port/* isInCi */._F)(env) ? 'ci' : 'terminal' }),
-		...(system === 'command-line' && {
-			fallbacks: { 'ssh-known-hosts': () => (0,inputs_source/* userKnownHosts */.ms)(env, inputs_source/* readTextFile */.Gu) },
-		}),
-	});
-	for (const secret of (0,secrets/* secretTexts */.V)(source.read))
-		keepSecret(secret);
-	return { startedAt, system, place, keeper, keepSecret, annotations, ci, source };
-};
-const runOperation = async (job, { yes }) => {
-	const { system, place, startedAt, ci, keepSecret, source } = job;
-	let run;
-	const isAtTerminal = (0,port/* isStartedAtTerminal */.hv)(process.env);
-	const printMemberStates = () => {
-		// In CI, the summary page lists them.
-		if (!isAtTerminal || run === undefined)
-			return;
-		const names = run.inputs.desired.members.map(({ name }) => name);
-		for (const line of memberStateLines(names, run.progress))
-			ci.info(line);
-	};
-	const cancellation = (0,cancel/* watchSignals */.RQ)(process, {
-		isAtTerminal,
-		beforeExit: printMemberStates,
-		say: (line) => ci.info(line),
-		doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
-	});
-	const { signal, abort } = cancellation;
-	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }));
-	const perform = async () => {
-		const clusterName = source.cluster?.name;
-		if ((0,port/* isInCi */._F)(process.env)) {
-			const given = readJobInputs(job);
-			const inputs = given.desired.expectPlan === forge/* FROM_PULL_REQUEST */.L
-				? await withApprovedDigest(start(given), source)
-				: given;
-			return (0,run_operations/* performOperation */.R)(start(inputs), inputs.desired);
-		}
-		const parse = (found, keyring) => readJobInputs({ ...job, source: found }, keyring);
-		if (clusterName !== undefined) {
-			const { performDescribed } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 86973));
-			return performDescribed({ ...job, clusterName, isApproved: yes, signal, start, parse });
-		}
-		const { readWithFoundKeys } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 35993));
-		const { inputs, log } = await readWithFoundKeys({ ...job, signal, parse });
-		return (0,run_operations/* performOperation */.R)(start(inputs, log), inputs.desired);
-	};
-	let failure;
-	try {
-		if (system !== 'github')
-			await (0,clean_up/* removeStaleRunnerFiles */.$e)(place, startedAt);
-		await Promise.race([perform(), cancellation.overdue]);
-	}
-	catch (error) {
-		failure = signal.aborted ? (0,cancel/* abortedRunFailure */.hI)(signal, error, run?.progress) : error;
-		if (!isExpectedError(error) && error instanceof Error)
-			ci.info(error.stack ?? '');
-		if (signal.aborted)
-			printMemberStates();
-	}
-	return { run, failure, signal };
-};
-const readJobInputs = ({ system, source, startedAt, ci, onlyPlans }, keyring) => {
-	for (const warning of system === 'github' ? source.inventoryWarnings : source.warnings)
-		ci.warning(warning);
-	// Without its cluster, every input that the file was to give would be reported as missing.
-	if (source.file && !source.cluster)
-		throw (0,table/* inputFailure */.vQ)(source.problems);
-	const inputs = (0,read/* readInputs */.Ko)(source.read, process.env, startedAt, {
-		...source,
-		keyring,
-		secrets: system === 'github' ? table/* BY_WORKFLOW */.gX : system === 'gitlab' ? table/* BY_GITLAB */.Ol : table/* BY_VARIABLE */.Jm,
-	});
-	const knownHosts = source.from['ssh-known-hosts'];
-	if (knownHosts && !(keyring && source.cluster) && source.read('hosts') !== '')
-		(ci.aside ?? ci.info)(`Host keys are checked against ${knownHosts}.`);
-	for (const warning of inputs.warnings)
-		ci.warning(warning);
-	return onlyPlans ? { ...inputs, desired: { ...inputs.desired, mode: 'plan' } } : inputs;
-};
-const isExpectedError = (error) => error instanceof src_failure/* Failure */.HR || (error instanceof Error && error.name === 'AbortError');
-const plansChange = ({ operation, plan }) => (0,operations/* isPlanOnly */.Mr)(operation) && plan !== undefined && (0,plan_kind/* planKind */.yM)(plan) !== 'none';
 
 // EXTERNAL MODULE: ./src/inputs/tilde.ts
 var tilde = __webpack_require__(39039);
@@ -11273,19 +11306,21 @@ const slowSyncsNow = (signal) => {
 	return hasSlowSyncsInWindow(signal) ? slowSyncsSinceStart(signal, false) : undefined;
 };
 const hasSlowSyncsInWindow = ({ speed }) => WORK.some((work) => speed[work].window.overHeartbeat > 0 || hasSlowMedian(speed[work].window, work));
-const hangs = ({ name, health, signal }, { from, links = [] }) => health.down &&
+const hangs = (member, input) => seemsBlocked(member, input) && syncedNothingWithLeader(member.signal) && !hasOtherCause(member, input);
+const seemsBlocked = ({ health, signal }, { from }) => {
 	// A learner rejects reads as Unavailable, which counts as no reply (api/v3rpc/rpctypes/error.go).
-	!health.isLearner &&
+	if (!health.down || health.isLearner)
+		return false;
 	// A follower that serves reads is not blocked. It syncs nothing if the entries do not reach it.
-	(health.isLeader || health.error !== _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny) &&
+	if (!health.isLeader && health.error === _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .NO_ALARM_LIST */ .Ny)
+		return false;
 	// A read at the metrics port is not a gRPC call, and has no TLS or login that could fail instead.
-	(signal.waitsForRaft || from === 'metrics') &&
-	signal.keptLeader &&
-	signal.speed.logSyncs.window.samples === 0 &&
-	signal.windowMs >= 2 * signal.electionMs &&
-	!signal.isDefragmenting &&
-	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_7__/* .slowRoundTrips */ .k)(signal).length === 0 &&
-	!(0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_9__/* .deadLinks */ .GK)(links).some((link) => link.from === name || link.to.includes(name));
+	return signal.waitsForRaft || from === 'metrics';
+};
+const syncedNothingWithLeader = ({ keptLeader, speed, windowMs, electionMs }) => keptLeader && speed.logSyncs.window.samples === 0 && windowMs >= 2 * electionMs;
+const hasOtherCause = ({ name, signal }, { links = [] }) => signal.isDefragmenting ||
+	(0,_slow_link_js__WEBPACK_IMPORTED_MODULE_7__/* .slowRoundTrips */ .k)(signal).length > 0 ||
+	(0,_cluster_status_peer_links_js__WEBPACK_IMPORTED_MODULE_9__/* .deadLinks */ .GK)(links).some((link) => link.from === name || link.to.includes(name));
 const slowSyncsSinceStart = (signal, reportsPast) => {
 	const { speed, stalls } = signal;
 	const { sinceStart } = speed.logSyncs;
@@ -24606,13 +24641,13 @@ const overrideRemarks = (host, runs, unasked) => {
 
 const describeStateBeforeStep = (done) => {
 	if (done === undefined)
-		return 'nothing was changed on any host';
+		return _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .NOTHING_CHANGED */ .Dh;
 	const { upgrade, rollout, caStep } = done;
 	const now = [
 		...(upgrade === undefined || rollout ? [] : [`every member runs etcd ${upgrade.to}`]),
 		...(caStep === undefined ? [] : [STATE_AFTER_CA_STEP[caStep]]),
 	];
-	return `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since`;
+	return { state: `${['the earlier steps are done', ...now].join(', and ')}; nothing was changed since` };
 };
 const STATE_AFTER_CA_STEP = {
 	trust: 'every member trusts the old CA and the new one',
@@ -24629,7 +24664,7 @@ const planAgain = (operation) => {
 const PLAN_NOT_APPROVED = 'plan-not-approved';
 const unapprovedStepFailure = (differences, done) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 	what: 'the next step has changes that are not in the plan approved by expect-plan',
-	state: describeStateBeforeStep(done),
+	...describeStateBeforeStep(done),
 	...planAgain('deploy'),
 	each: differences,
 	kinds: [PLAN_NOT_APPROVED],
@@ -24637,9 +24672,9 @@ const unapprovedStepFailure = (differences, done) => new _failure_js__WEBPACK_IM
 const blocked = (summary, { differences = [], findings = [] }) => ({ kind: 'blocked', differences, findings, summary });
 const blockedIfAny = (summary, findings) => findings.length === 0 ? undefined : blocked(summary, { findings });
 const FINISH_FIRST = 'finish the bootstrap with its original inputs, then deploy the changes';
-const blockedFailure = (plan, state = describeStateBeforeStep()) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
+const blockedFailure = (plan, state = _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .NOTHING_CHANGED */ .Dh) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 	what: plan.summary,
-	state,
+	...state,
 	next: plan.differences.length > 0 ? FINISH_FIRST : _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .FIX_LISTED_PROBLEMS */ .LR,
 	each: [...plan.differences.map(describeDifference), ...plan.findings.map(describeFinding)],
 	problems: new Map([...plan.differences.map(differenceAsProblem), ...findingsAsProblems(plan.findings)]),
@@ -33736,7 +33771,7 @@ const abortedRunFailure = (signal, error, progress) => {
 	const isOnlyTheAbort = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError');
 	// Running a restore again is only one of its ways on.
 	const isRestore = facts?.kinds?.includes('restore-unfinished');
-	const untouched = progress?.changed ? undefined : 'nothing was changed on any host';
+	const untouched = progress?.changed ? undefined : _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .NOTHING_CHANGED */ .Dh.state;
 	const at = `${why}${progress?.at ?? 'before it began'}`;
 	if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
 		return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ ...asOneProblem({ ...ended, why: at, state: untouched }, facts), cause: error });
@@ -33832,9 +33867,8 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 /* harmony export */   G: function() { return /* binding */ withChangesOfRun; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
-/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(81199);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(74445);
-/* harmony import */ var _report_steps_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70021);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
+/* harmony import */ var _report_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70021);
 /*
  * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
  * no host was changed is verified here, against the record that also sets the output `changed`.
@@ -33842,21 +33876,22 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 
 
 
-
 const withChangesOfRun = (error, { begunStages = [], undone = [] }) => {
-	const noChange = (0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .describeStateBeforeStep */ .OE)();
-	const state = error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.facts.state : undefined;
-	if (!(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR) || begunStages.length === 0 || !state?.includes(noChange))
+	if (!(error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR) || begunStages.length === 0)
 		return error;
+	const { state = '', noChangeAt } = error.facts;
+	if (noChangeAt === undefined)
+		return error;
+	const [before, after] = [state.slice(0, noChangeAt), state.slice(noChangeAt + _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .NOTHING_CHANGED */ .Dh.state.length)];
 	const changes = describeChanges(begunStages, undone).join('; ');
-	return error.withFacts({ state: state.replace(noChange, () => `${changes}; nothing else was changed`) });
+	return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` });
 };
 const describeChanges = (stages, undone) => {
-	const left = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
+	const left = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
 	const settled = (verb, members) => members.length === 0
 		? []
 		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
-	const { changes } = (0,_report_steps_js__WEBPACK_IMPORTED_MODULE_2__/* .foldHousekeeping */ .Fk)((0,_report_steps_js__WEBPACK_IMPORTED_MODULE_2__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
+	const { changes } = (0,_report_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .foldHousekeeping */ .Fk)((0,_report_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
 	return [
 		...settled('confirmed', [...new Set(left)].filter((member) => !undone.includes(member))),
 		...settled('rolled back', undone),
@@ -35772,7 +35807,7 @@ const requireMemberList = async (desired, sites) => {
 
 
 
-const failureBeforeAnyChange = (facts) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ ...facts, state: 'nothing was changed on any host' });
+const failureBeforeAnyChange = (facts) => new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ ...facts, ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .NOTHING_CHANGED */ .Dh });
 const memberOn = (desired, session) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).find(({ name }) => name === session.member);
 const searchHost = async (session, member, { withDestroyed = false } = {}) => {
 	const [etcds, destroyed] = await Promise.all([
@@ -37187,7 +37222,7 @@ const connectToHosts = (run, open) => run.part(`Connect to ${(0,src_text/* count
 	catch (error) {
 		if (run.signal.aborted)
 			void opening.then(first_connection/* closeSessions */.MK).catch(() => { });
-		throw error instanceof src_failure/* Failure */.HR ? error.withState('nothing was changed on any host') : error;
+		throw error instanceof src_failure/* Failure */.HR ? error.withState(src_failure/* NOTHING_CHANGED */.Dh) : error;
 	}
 });
 const openSessionsWithDebugLog = async (run, open) => {
@@ -42194,4 +42229,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== '758d4901213f223fd1e0d7a6d8cdff7ccf4c72fe2beee7a55c3675d7d00af845') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');

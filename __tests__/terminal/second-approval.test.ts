@@ -1,0 +1,64 @@
+import { afterEach, expect, it, vi } from 'vitest'
+import type { Ci } from '../../src/ci/port.js'
+import type { Inputs } from '../../src/inputs/read.js'
+import { type Decision, decideNextStep, planFrom } from '../../src/run/deploy/decide.js'
+import * as operation from '../../src/run/deploy/deploy.js'
+import type { Progress, Run } from '../../src/run/run.js'
+import { performAfterApproval } from '../../src/terminal/approval.js'
+import { running } from '../plan/change/worlds.js'
+import * as w from '../plan/world.js'
+
+afterEach(() => void vi.restoreAllMocks())
+
+const BEFORE = running('3.6.13', '3.6.14', '3.6.14')
+const AFTER = running('3.6.14', '3.6.13', '3.6.13')
+const FIRST_RESULTS = { changed: true, leftOut: ['a check'], downtimeMs: 7 } satisfies Partial<Progress>
+
+/** Deploys a change whose first plan cannot show the rest, and answers yes to every question. */
+const deployInTwoParts = async () => {
+  const lines: string[] = []
+  const runs: Run[] = []
+  let observed = BEFORE
+  const decide = (run: Run, previous?: Decision): Decision => {
+    const { plan, ...rest } = planFrom(run, observed)
+    const openEnd = observed === BEFORE && { openEnd: 'the rest is unknown' }
+    return decideNextStep(run, observed, previous, { ...rest, plan: { ...plan, ...openEnd } })
+  }
+  vi.spyOn(operation, 'planOrFinishDeploy').mockImplementation((run) => {
+    decide(run)
+    return Promise.resolve(false)
+  })
+  vi.spyOn(operation, 'deploy').mockImplementation(async (run) => {
+    const first = await Promise.resolve(decide(run))
+    if (observed === AFTER) return
+    Object.assign(run.progress, FIRST_RESULTS)
+    observed = AFTER
+    decide(run, first)
+  })
+  const ci = { info: (line: string) => void lines.push(line), warning: () => {} } as unknown as Ci
+  const start = (inputs: Inputs, log: Ci): Run => {
+    const [progress, { signal }] = [{ changed: false }, new AbortController()]
+    runs.push({ ci: log, inputs, given: inputs.desired, progress, signal, startedAt: w.now } as Run)
+    return runs.at(-1)!
+  }
+  const prompt = () => (lines.push('QUESTION'), Promise.resolve('y'))
+  const inputs = { desired: w.desired } as Inputs
+  await performAfterApproval(inputs, { ci, clusterName: 'prod', given: [], prompt, start })
+  return { lines, reported: runs.at(-1)!.progress }
+}
+
+it('prints each of two plans once, before its question', async () => {
+  const { lines } = await deployInTwoParts()
+  expect(lines.flatMap((line) => /^(?:plan digest|QUESTION)/.exec(line) ?? [])).toEqual([
+    'plan digest',
+    'QUESTION',
+    'plan digest',
+    'QUESTION',
+  ])
+})
+
+it('reports the results from before the second question, with the second plan', async () => {
+  const { lines, reported } = await deployInTwoParts()
+  expect(reported).toMatchObject(FIRST_RESULTS)
+  expect(`plan digest: ${reported.planDigest}`).toBe(lines.findLast((line) => line.startsWith('plan digest')))
+})
