@@ -15,9 +15,44 @@ import {
 import { STAGES } from '../../src/plan/stages/planners.js'
 import { publishedSchema } from './published-schema.js'
 
+/** The released names of the schema's definitions, for the types that were renamed since. */
+const RELEASED_NAMES: Readonly<Record<string, string>> = {
+  AdoptedPaths: 'AdoptedPlaces',
+  AmbiguousLine: 'UnclearLine',
+  DestroyRequest: 'DestroyAsked',
+  DirectoryMove: 'FolderMove',
+  FileAtPath: 'PlacedFile',
+  GivenPaths: 'GivenPlaces',
+  HostCapabilities: 'HostOffers',
+  InaccessibleDirectory: 'ClosedFolder',
+  KeepSetting: 'KeepGiven',
+  MemberObserved: 'MemberSeen',
+  MemberPaths: 'MemberHome',
+  NonPersistentPath: 'FleetingPath',
+  OperationName: 'OperationWord',
+  PermissionType: 'Right',
+  RaftMismatch: 'AtOdds',
+  RebootRequest: 'RebootAsked',
+  RequestedClient: 'ClientAsked',
+  RestartMarker: 'TurnNote',
+  RestoreRequest: 'RestoreAsked',
+  RolloutPhase: 'RollPhase',
+  RolloutProgress: 'RollProgress',
+  RolloutSettings: 'RollSettings',
+}
+
+const releasedName = (type: string): string => RELEASED_NAMES[type] ?? type
+
+/** A replacer for `JSON.stringify` that gives definitions and references their released names. */
+const withReleasedNames = (key: string, value: unknown): unknown => {
+  if (key === '$ref') return (value as string).replace(/[^/]+$/, releasedName)
+  if (key !== 'definitions') return value
+  return Object.fromEntries(Object.entries(value as object).map(([type, node]) => [releasedName(type), node]))
+}
+
 /** Returns docs/report.schema.json. It allows unknown fields, because later releases may add some. */
 export const reportSchema = (): string =>
-  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...publishedSchema(schemaOfTypes()) }, undefined, 2)}\n`
+  `${JSON.stringify({ title: 'JSON report of etcd-deploy', ...publishedSchema(schemaOfTypes()) }, withReleasedNames, 2)}\n`
 
 /** Returns the schema of `ReportDocument`, which still includes the internal fields. */
 const schemaOfTypes = (): Schema => {
