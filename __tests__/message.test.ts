@@ -3,7 +3,7 @@ import { ofMember, partsOf, renderMessage } from '../src/message.js'
 import { findingAsMessage } from '../src/plan/blocked.js'
 import { aboutMembers } from '../src/plan/plan.js'
 import { limitedAnnotations } from '../src/report/annotations.js'
-import { mergeMessages, mergeSentences } from '../src/report/steps.js'
+import { mergeMessages, mergeSentences } from '../src/report/plan-steps.js'
 
 const ADVICE = { next: 'raise that limit in etcd-args', setsFlags: ['max-txn-ops'] }
 

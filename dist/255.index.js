@@ -1361,7 +1361,7 @@ const soakAndConfirm = async (work, pending) => {
 		});
 	}
 	const version = view && findMember(view, member)?.status?.version;
-	const outcome = await confirmLeftover(work, pending, version && `${roll_history/* ROLLED_ENTRY */.sh} ${version}`);
+	const outcome = await confirmLeftover(work, pending, version && `${roll_history/* ROLLOUT_ENTRY */.nX} ${version}`);
 	if (outcome === 'confirmed')
 		await recordSoakPassed(work, member);
 	return outcome;
@@ -1749,7 +1749,7 @@ const withMembershipCheck = async (work, member, act) => {
 		if (!clause)
 			throw error;
 		const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ');
-		throw error.withFacts({ why, ...raft_members/* OLD_MEMBERS_STEP */.RK });
+		throw error.withFacts({ why, ...raft_members/* OUTDATED_LIST_STEP */.dk });
 	}
 	const clause = await describeOldMembership(work, member);
 	if (clause === undefined)
@@ -1759,7 +1759,7 @@ const withMembershipCheck = async (work, member, act) => {
 		member,
 		why: `it ${clause}`,
 		state: 'it is running, and no other member is restarted until this is fixed',
-		...raft_members/* OLD_MEMBERS_STEP */.RK,
+		...raft_members/* OUTDATED_LIST_STEP */.dk,
 	});
 };
 const describeOldMembership = async (work, member) => {
@@ -2247,8 +2247,8 @@ const defragmentEngine = defineEngine(async (work) => {
 var moved_members = __webpack_require__(65644);
 // EXTERNAL MODULE: ./src/plan/state/unfinished-turns.ts
 var unfinished_turns = __webpack_require__(57341);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var cluster_paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
 var etcdctl = __webpack_require__(63869);
 // EXTERNAL MODULE: ./src/host/refusal.ts
@@ -2266,7 +2266,7 @@ const resumeDependents = async (site, { units, timeoutMs }) => {
 		label,
 		script: scripts.sh['resume-dependents'],
 		args: [
-			`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}`,
+			`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}`,
 			site.layout.serviceName,
 			String(Math.ceil(timeoutMs / 1000)),
 			...units,
@@ -2280,7 +2280,7 @@ const resumeDependents = async (site, { units, timeoutMs }) => {
 };
 const forgetDependents = async (site) => {
 	const label = 'forget the units that depended on etcd';
-	const args = [`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}`, site.layout.serviceName];
+	const args = [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}`, site.layout.serviceName];
 	await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['forget-dependents'], args, timeoutMs: 30_000 });
 };
 
@@ -2300,7 +2300,7 @@ const hostsWithDependentUnits = ({ observed, hosts }) => hosts.flatMap(({ member
 	const leftDown = service?.downDependents ?? [];
 	return units.length + leftDown.length > 0 ? { site, units, leftDown } : [];
 });
-const adviceOnUnitsLeftDown = (serviceName) => `read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it; if they may stay down, run there as root: ${(0,advised_command/* shell */.vf) `rm ${cluster_places/* STATE_DIR */.e$}/${serviceName}/dependents-down`}`;
+const adviceOnUnitsLeftDown = (serviceName) => `read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it; if they may stay down, run there as root: ${(0,advised_command/* shell */.vf) `rm ${cluster_paths/* STATE_DIR */.e$}/${serviceName}/dependents-down`}`;
 const isRunningState = (state) => state === 'active' || state === 'reloading';
 const startDependentUnits = async ({ desired, say }, { site, units }) => {
 	const states = await resumeDependents(site, { units, timeoutMs: desired.health.timeoutMs });
@@ -2366,8 +2366,8 @@ var links = __webpack_require__(19180);
 var outdated_list = __webpack_require__(45612);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan = __webpack_require__(48720);
-// EXTERNAL MODULE: ./src/plan/recovery/start-elsewhere.ts
-var start_elsewhere = __webpack_require__(84422);
+// EXTERNAL MODULE: ./src/plan/recovery/start-at-new-address.ts
+var start_at_new_address = __webpack_require__(68107);
 // EXTERNAL MODULE: ./src/plan/release/crashes.ts
 var crashes = __webpack_require__(63582);
 // EXTERNAL MODULE: ./src/plan/release/staged-settings.ts
@@ -2410,7 +2410,7 @@ const rollTask = ({ desired, observed, plan }) => {
 	const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const { cluster } = observed;
 	// Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
-	const moved = cluster === undefined ? (0,start_elsewhere/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
+	const moved = cluster === undefined ? (0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed) : (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
 	const addressChange = ({ name }) => {
 		const move = moved.find(({ member }) => member.name === name);
 		if (move === undefined || !rolling.includes(name))
@@ -2573,9 +2573,9 @@ var apply_context = __webpack_require__(98655);
 
 
 const recordArguments = ({ layout: { serviceName } }, paths) => [
-	`${cluster_places/* STATE_DIR */.e$}/${serviceName}`,
+	`${cluster_paths/* STATE_DIR */.e$}/${serviceName}`,
 	serviceName,
-	cluster_places/* UNIT_DIR */.vC,
+	cluster_paths/* UNIT_DIR */.vC,
 	...paths,
 ];
 const recordLoadedFiles = async (site, paths) => {
@@ -2587,7 +2587,7 @@ const recordLoadedFiles = async (site, paths) => {
 	});
 };
 const finishBootstrap = async (site, paths) => {
-	const marker = (0,cluster_places/* bootstrapMarkerPath */.iI)(site.layout.serviceName);
+	const marker = (0,cluster_paths/* bootstrapMarkerPath */.iI)(site.layout.serviceName);
 	await (0,refusal/* runScript */.j3)(site, {
 		label: `remove ${marker} and record the loaded files`,
 		script: scripts.sh['finish-bootstrap'],
@@ -2612,10 +2612,10 @@ const recordWhatMembersLoaded = async (stages, context) => {
 };
 const filesReadAtStart = ({ member, layout }, { observed }) => {
 	if (layout.adopted === undefined)
-		return [(0,cluster_places/* tlsFilePaths */.kT)(layout).ca];
+		return [(0,cluster_paths/* tlsFilePaths */.kT)(layout).ca];
 	const { ca, peerCa } = layout.adopted.files;
 	const config = observed.hosts.find((host) => host.member === member)?.adopted?.config?.path ?? '';
-	return [...new Set([ca.path, peerCa.path, config, (0,cluster_places/* overridePaths */.zY)(layout).config])].filter(Boolean);
+	return [...new Set([ca.path, peerCa.path, config, (0,cluster_paths/* overridePaths */.zY)(layout).config])].filter(Boolean);
 };
 
 // EXTERNAL MODULE: ./src/host/data.ts
@@ -2676,7 +2676,7 @@ const formatMs = (ms) => `${Number(ms.toPrecision(2))} ms`;
 ;// CONCATENATED MODULE: ./src/host/check-key-pair.ts
 
 
-const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, privateKeyPem }, scratch = `${cluster_places/* SCRATCH */.Zc}-${site.layout.serviceName}`) => {
+const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, privateKeyPem }, scratch = `${cluster_paths/* SCRATCH_DIR_PREFIX */.Mq}-${site.layout.serviceName}`) => {
 	const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) => Buffer.from(text));
 	const { code, stdout, stderr } = await site.run({
 		label: 'check the key and certificate with etcd',
@@ -2686,7 +2686,7 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 			etcd,
 			etcd.replace(/etcd$/, 'etcdctl'),
 			site.layout.serviceUser,
-			privateKeyPem ? '' : (0,cluster_places/* tlsFilePaths */.kT)(site.layout).serverKey,
+			privateKeyPem ? '' : (0,cluster_paths/* tlsFilePaths */.kT)(site.layout).serverKey,
 			...parts.map(({ length }) => String(length)),
 		],
 		stdin: Buffer.concat(parts),
@@ -2706,7 +2706,7 @@ const tryKeyAndCertificate = async (site, { etcd, caPem, certificatePem, private
 
 
 
-const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_places/* toolPath */.Ou)(layout, 'etcd');
+const etcdBinary = (layout, release) => release ? `${(0,host_release/* releasePath */.bD)({ binDir: layout.binDir, ...release })}/etcd` : (0,cluster_paths/* toolPath */.Ou)(layout, 'etcd');
 const MIN_UPLOAD_RATE = 50_000;
 const sendRelease = async (context, host, isMissing = false) => {
 	const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host];
@@ -2847,7 +2847,7 @@ const isSetAndNotFalse = (value) => value !== undefined && !/^(?:0|f|false)$/i.t
 const runsInitialCorruptCheck = ({ etcd }, hosts) => {
 	const valuesOf = (flag) => [
 		...hosts.map((host) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value),
-		...(0,cluster_desired/* valuesAskedFor */.Om)(etcd, flag),
+		...(0,cluster_desired/* requestedFlagValues */.Jr)(etcd, flag),
 	];
 	return (valuesOf('experimental-initial-corrupt-check').some(isSetAndNotFalse) ||
 		valuesOf('feature-gates').some((gates = '') => isSetAndNotFalse(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1])));
@@ -3111,7 +3111,7 @@ const PREPARATIONS = {
 	},
 	'place-certificates': withDurationLogged('install certificates', async ({ desired, materials }, { member, site }) => {
 		const { serviceUser } = site.layout;
-		const paths = (0,cluster_places/* tlsFilePaths */.kT)(site.layout);
+		const paths = (0,cluster_paths/* tlsFilePaths */.kT)(site.layout);
 		const { certificatePem, privateKeyPem } = await materials.certificateFor(member);
 		// Key and certificate go in one call: etcd reads both at each handshake, and they must match.
 		await (0,files/* putFiles */.po)(site, [
@@ -3121,7 +3121,7 @@ const PREPARATIONS = {
 		]);
 	}),
 	'write-unit': withDurationLogged('write unit', async (_, { site, unit }) => {
-		const path = (0,cluster_places/* unitPath */._c)(site.layout);
+		const path = (0,cluster_paths/* unitPath */._c)(site.layout);
 		const content = unit().firstStart ?? unit().settled;
 		await (0,files/* putFiles */.po)(site, [{ path, mode: '644', owner: 'root', group: 'root', content }]);
 	}),
@@ -4081,7 +4081,7 @@ const gateAndConfirm = async (work, turn, pending, want) => {
 	// A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
 	if (!isLast && !turn.sick.includes(member))
 		await revertIfRegressed(work, pending);
-	const done = (0,roll_history/* rolledEntry */.b3)(targetVersion(work, member), task.members.find(({ name }) => name === member)?.changes);
+	const done = (0,roll_history/* rolloutEntry */.kM)(targetVersion(work, member), task.members.find(({ name }) => name === member)?.changes);
 	const send = () => confirmSwap(work, pending, { done, isSoaked: !isLast });
 	await (isLast ? send() : callKeepingCachedView(work, send));
 	if (!isLast)
@@ -4359,7 +4359,7 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 			? requireTestRestoreMatches({ ...snapshot, age })
 			: undefined;
 	}
-	throw fail('the snapshot does not match the data of its member', age.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_places/* folderOf */.yS)((0,cluster_places/* folderOf */.yS)(saved))} or has replaced etcdctl on that host`));
+	throw fail('the snapshot does not match the data of its member', age.wrong, (0,src_failure/* retryAfter */.P9)(`check whether another program writes to ${(0,cluster_paths/* parentOf */.gN)((0,cluster_paths/* parentOf */.gN)(saved))} or has replaced etcdctl on that host`));
 };
 const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointStatus */.WR)(access)), access.endpoint);
 const MIN_SAVE_RATE = 1_000_000;
@@ -4671,7 +4671,7 @@ const lowerStorageVersion = async (items, context) => {
 	const { desired, observed } = context;
 	const members = membersToAsk(context, items);
 	const minor = (0,cluster_version/* minorOf */.Hs)(desired.release.version);
-	const isByHand = (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined && !(0,cluster_observed/* hasDowngradeNote */.a)(observed.hosts);
+	const isByHand = (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined && !(0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts);
 	const began = performance.now();
 	const whyNotReady = async (member) => {
 		const status = await readStatusOn(member.site, member.access);
@@ -4709,7 +4709,7 @@ const lowerStorageVersion = async (items, context) => {
 	context.say(`every member has its data in the format of etcd ${minor}, in ${took}`);
 };
 const withDowngradeState = (error, { plan, observed }) => {
-	const isOurs = (0,cluster_observed/* hasDowngradeNote */.a)(observed.hosts) || (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) === undefined;
+	const isOurs = (0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts) || (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) === undefined;
 	const isUnderWay = (0,downgrade/* goesBackAMinor */.Mp)(plan.upgrade) && (0,stage/* membersIn */.Jp)(plan.stages, 'end-downgrade').length > 0;
 	if (!(error instanceof src_failure/* Failure */.HR) || !isOurs || !isUnderWay)
 		return error;
@@ -4783,7 +4783,7 @@ const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOT
 		group: 'root',
 		content: `${lines.join('\n')}\n`,
 	});
-	const places = [roots.unitDir, to.dataDir, to.walDir, (0,cluster_places/* tlsFilePaths */.kT)(to).serverKey];
+	const places = [roots.unitDir, to.dataDir, to.walDir, (0,cluster_paths/* tlsFilePaths */.kT)(to).serverKey];
 	await (0,roll/* stageNext */.cT)(site, {}, roots);
 	await (0,files/* putFiles */.po)(site, [
 		file('next/new-unit', [unit.trimEnd()]),
@@ -4797,7 +4797,7 @@ const stageHandOver = async (site, { from, unit, obsolete }, roots = roll/* ROOT
 		]),
 		...(from.serviceName === to.serviceName
 			? []
-			: [file('renamed', [from.serviceName, (0,cluster_places/* unitPath */._c)(to, roots.unitDir)])]),
+			: [file('renamed', [from.serviceName, (0,cluster_paths/* unitPath */._c)(to, roots.unitDir)])]),
 	]);
 };
 const rateSandbox = async (site) => {
@@ -4870,7 +4870,7 @@ const preloadDatabase = (site) => site
 ;// CONCATENATED MODULE: ./src/observe/snapshot-source.ts
 /*
  * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
- * hashes (cluster/status/divergence.ts, HASHED_BYTES). So only one hashes at a time, no more are asked than
+ * hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). So only one hashes at a time, no more are asked than
  * the answer needs, and the leader is asked last. The others hold the quorum meanwhile.
  */
 
@@ -5849,7 +5849,7 @@ const armRevert = async (site, seconds, roots = roll/* ROOTS */.GH) => {
 			(0,roll/* revertUnit */.vr)(layout.serviceName),
 			String(seconds),
 			layout.binDir,
-			cluster_places/* STORE */.er,
+			cluster_paths/* RELEASE_STORE */._,
 			roots.unitDir,
 			scripts.sh.rollback,
 			...(0,roll/* rolledFiles */.Wl)(layout, roots).flatMap(({ name, path }) => [name, path]),
@@ -5940,7 +5940,7 @@ var in_force = __webpack_require__(87357);
 
 
 
-const baselinePath = ({ layout }) => `${cluster_places/* STATE_DIR */.e$}/${layout.serviceName}/health-before`;
+const baselinePath = ({ layout }) => `${cluster_paths/* STATE_DIR */.e$}/${layout.serviceName}/health-before`;
 const runBaselineScript = (site, action, stdin) => (0,refusal/* runScript */.j3)(site, {
 	label: `${action} the health baseline`,
 	script: scripts.sh['health-baseline'],
@@ -6447,7 +6447,7 @@ const writeFirstStartFiles = ({ site }, { layout }, { dropIn, settings }) => {
 };
 const programCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
 	kind: 'program',
-	path: tool === 'etcd' ? program : `${(0,cluster_places/* folderOf */.yS)(program)}/${tool}`,
+	path: tool === 'etcd' ? program : `${(0,cluster_paths/* parentOf */.gN)(program)}/${tool}`,
 	source: `${layout.binDir}/${tool}`,
 	mode: '755',
 	owner: 'root',
@@ -6686,7 +6686,7 @@ const parseOldFolders = (stdout) => `\n${stdout}`
 		lastKeys: rows('last').map((hex) => Buffer.from(hex, 'hex')),
 	};
 });
-const listOldFolders = async (session, { serviceName, folders }, stateDir = cluster_places/* STATE_DIR */.e$) => {
+const listOldFolders = async (session, { serviceName, folders }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
 	const label = 'list the old data directories';
 	const { stdout } = await (0,refusal/* runScript */.j3)(session, {
 		label,
@@ -6697,7 +6697,7 @@ const listOldFolders = async (session, { serviceName, folders }, stateDir = clus
 	});
 	return parseOldFolders(stdout);
 };
-const removeOldFolder = async (session, { serviceName, path }, stateDir = cluster_places/* STATE_DIR */.e$) => {
+const removeOldFolder = async (session, { serviceName, path }, stateDir = cluster_paths/* STATE_DIR */.e$) => {
 	const command = { script: scripts.sh['remove-old-data'], args: [`${stateDir}/${serviceName}`, path] };
 	await (0,refusal/* runScript */.j3)(session, {
 		label: 'delete old data',
@@ -6822,7 +6822,7 @@ const relocateMemberData = async (context, host, moves) => {
 	const { startedAt: at, say } = context;
 	const { member, site } = host;
 	await (0,files/* ensureDirectories */.m5)(site);
-	if (moves.some(([, to]) => `${(0,cluster_places/* logDirectory */.GU)(site.layout)}/`.startsWith(`${to}/`))) {
+	if (moves.some(([, to]) => `${(0,cluster_paths/* logDirectory */.GU)(site.layout)}/`.startsWith(`${to}/`))) {
 		await startDiskCheck(context, host)();
 	}
 	let failure = new src_failure/* Failure */.HR({ what: 'etcd exited right after its start in the new directories' });
@@ -7003,7 +7003,7 @@ const restartEngine = (hosts) => defineEngine(async (work) => {
 
 
 const bootArguments = ({ layout: { serviceName }, root = '' }, operation) => [
-	`${root}${cluster_places/* STATE_DIR */.e$}/${serviceName}`,
+	`${root}${cluster_paths/* STATE_DIR */.e$}/${serviceName}`,
 	serviceName,
 	operation,
 ];
@@ -7026,7 +7026,7 @@ const readBootFacts = async (site, operation, paths) => {
 			...bootArguments(site, operation),
 			site.root ?? '',
 			(0,data/* databasePath */.X6)(site.layout),
-			(0,cluster_places/* logDirectory */.GU)(site.layout),
+			(0,cluster_paths/* logDirectory */.GU)(site.layout),
 			...paths,
 		],
 		timeoutMs: 120_000,
@@ -7248,8 +7248,8 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 	if (ifNeeded && facts.need?.answer !== 'yes')
 		return false;
 	const findings = [
-		...(0,start_obstacles/* comebackFindings */.K)(desired, observed, member, new Date()),
-		...(0,neighbours/* strandedServiceFindings */.J4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
+		...(0,start_obstacles/* startAgainFindings */.t)(desired, observed, member, new Date()),
+		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
 	];
 	const further = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
 		.map(({ shown }) => shown)
@@ -7377,29 +7377,30 @@ var old_cluster = __webpack_require__(22552);
 
 
 
-const settingOn = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
+const nextStartValue = (host, flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.get(flag).value;
 const hasOnlyStaleUnit = ({ layout }, host) => (0,evidence/* hasRetiredUnit */.YC)(host) &&
-	(settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== (0,cluster_places/* walFolder */.F9)(layout));
+	(nextStartValue(host, 'data-dir') !== layout.dataDir ||
+		(nextStartValue(host, 'wal-dir') ?? '') !== (0,cluster_paths/* walDirFlag */.iE)(layout));
 const planRestoredHost = ({ desired, observed }, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-	const present = host.service.unit?.text ?? '';
-	const kept = { member, host, unit: present, quota: (0,settings_quota/* quotaFor */.Sv)(settingOn(host, settings_quota/* QUOTA_FLAG */.EM)) };
+	const currentUnit = host.service.unit?.text ?? '';
+	const kept = { member, host, unit: currentUnit, quota: (0,settings_quota/* quotaFor */.Sv)(nextStartValue(host, settings_quota/* QUOTA_FLAG */.EM)) };
 	if ((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted)
 		return { ...kept, differences: [], hasOtherCa: false };
-	const keepsAddress = settingOn(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(present, member);
+	const keepsAddress = nextStartValue(host, 'advertise-client-urls') === member.clientUrl && (0,read_unit/* hasAddressesOf */.m_)(currentUnit, member);
 	const keepsUnit = !hasOnlyStaleUnit(desired, host) &&
 		desired.etcd.args.length === 0 &&
-		settingOn(host, 'name') === member.name &&
+		nextStartValue(host, 'name') === member.name &&
 		keepsAddress &&
-		settingOn(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true;
+		nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true;
 	const unit = keepsUnit
-		? present
+		? currentUnit
 		: (0,differences_unit/* unitForExistingMember */.$9)(desired, member, { ...host, hasMemberData: true }, undefined);
-	const all = (0,differences_differences/* differencesOf */.g6)(desired, member, { ...host, process: undefined }, { phase: 'starting', unit, now });
-	const hasOtherCa = present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca');
+	const allDifferences = (0,differences_differences/* differencesOf */.g6)(desired, member, { ...host, process: undefined }, { phase: 'starting', unit, now });
+	const hasOtherCa = currentUnit !== '' && host.files.ca !== undefined && allDifferences.some(({ aspect }) => aspect === 'ca');
 	const canRenew = !hasOtherCa && desired.certificates.caPem !== '';
-	const hadAddress = present === '' && (0,read_unit/* hasAddressesOf */.m_)(host.destroyed?.unitText ?? '', member);
-	const keepsPair = !canRenew &&
+	const hadAddress = currentUnit === '' && (0,read_unit/* hasAddressesOf */.m_)(host.destroyed?.unitText ?? '', member);
+	const keepsTlsFiles = !canRenew &&
 		(keepsAddress || hadAddress) &&
 		!hasExpiredCertificate(host, now) &&
 		Object.values(host.files).every((file) => file !== undefined);
@@ -7407,10 +7408,10 @@ const planRestoredHost = ({ desired, observed }, member, now) => {
 		...kept,
 		...(!keepsUnit && {
 			unit,
-			quota: (0,read_unit/* settingsIn */.RV)(unit).quota,
+			quota: (0,read_unit/* settingsFromUnit */.u1)(unit).quota,
 		}),
 		hasOtherCa,
-		differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),
+		differences: allDifferences.filter(({ aspect }) => !(keepsTlsFiles && TLS_ASPECTS.includes(aspect))),
 	};
 };
 const hasExpiredCertificate = ({ files }, now) => [files.serverCertificate, files.peerCertificate].some((file) => ((0,certificate/* readCertificate */.w$)(file?.text ?? '')?.notAfter ?? now) < now);
@@ -7453,7 +7454,7 @@ const unchangeableFindings = ({ desired, observed, }) => observed.hosts.flatMap(
 });
 const ownershipFindings = ({ desired, observed }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-	// A host that leaves starts nothing, and only its data is set aside.
+	// A leaving host starts nothing. Only its data is moved aside.
 	if (!desired.members.includes(member) && !host.hasMemberData)
 		return [];
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), (0,other_services/* otherServiceFindings */.Q)((0,cluster_desired/* desiredFor */.ER)(desired, member), member, host));
@@ -7463,7 +7464,7 @@ const keptUnitFindings = ({ desired, observed }, { member, host, unit }) => unit
 	: [];
 const restoreHostFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
-	const ofMember = (member) => [
+	const checkStayingMember = (member) => [
 		...((0,cluster_desired/* layoutOf */.aH)(desired, member).adopted
 			? adoptedRestoreFindings(situation, member, now)
 			: ownLayoutRestoreFindings(situation, member, now)),
@@ -7477,23 +7478,23 @@ const restoreHostFindings = (situation, snapshot, now) => {
 	];
 	return [
 		...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), [
-			...restoreFolderFindings(situation, member),
-			...(desired.members.includes(member) ? ofMember(member) : []),
+			...restoreDirectoryFindings(situation, member),
+			...(desired.members.includes(member) ? checkStayingMember(member) : []),
 		])),
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, observed),
 	];
 };
-const restoreFolderFindings = ({ desired, observed, traces }, member) => {
+const restoreDirectoryFindings = ({ desired, observed, traces }, member) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
-	const { fixed = [], closed = [] } = traces.find((trace) => trace.member === member.name) ?? {};
+	const { unrenamable = [], unwritable = [] } = traces.find((trace) => trace.member === member.name) ?? {};
 	const { serviceUser, adopted } = layout;
 	const settings = adopted ? undefined : (0,settings_settings/* unitSettings */.Ys)(host);
-	const found = settings && {
-		...(0,found_start/* directoriesIn */.v2)(settings),
-		walDir: settingOn(host, 'wal-dir') ?? '',
+	const inUnit = settings && {
+		...(0,found_start/* directoryInputs */.fl)(settings),
+		walDir: nextStartValue(host, 'wal-dir') ?? '',
 		serviceUser: (0,read_unit/* inputsFromUnit */.Ae)(host.service.unit?.text ?? '').serviceUser,
 	};
-	const wanted = { ...layout, walDir: (0,cluster_places/* walFolder */.F9)(layout) };
+	const wanted = { ...layout, walDir: (0,cluster_paths/* walDirFlag */.iE)(layout) };
 	const inputs = {
 		binDir: 'bin-dir',
 		caDir: 'ca-dir',
@@ -7501,22 +7502,22 @@ const restoreFolderFindings = ({ desired, observed, traces }, member) => {
 		walDir: 'wal-dir',
 		serviceUser: 'service-user',
 	};
-	const moved = Object.keys(inputs).filter((key) => found && found[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host));
+	const changed = Object.keys(inputs).filter((key) => inUnit && inUnit[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host));
 	return [
-		...(0,plan_findings/* when */.z)(moved.length > 0, {
+		...(0,plan_findings/* when */.z)(changed.length > 0, {
 			kind: 'restore-keeps-places',
-			problem: `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
+			problem: `its unit has another ${changed.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
 			next: haveSameDirectories(observed.hosts)
 				? 'restore with the values in the unit, and deploy the new ones afterwards'
 				: 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and list its member in gone-members',
 		}),
-		...fixed.map((path) => ({
+		...unrenamable.map((path) => ({
 			kind: 'data-not-renamable',
 			problem: `${path} is a link or a mount point, so it cannot be renamed`,
-			next: `mount or link that disk at ${(0,cluster_places/* folderOf */.yS)(path)} instead, or restore to other hosts`,
+			next: `mount or link that disk at ${(0,cluster_paths/* parentOf */.gN)(path)} instead, or restore to other hosts`,
 		})),
 		// A restore creates and corrects the directories of our own layout.
-		...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
+		...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? unwritable : []).map((path) => ({
 			kind: 'not-writable',
 			problem: `the user ${serviceUser} cannot write to ${path}`,
 			next: `mount its disk, or run ${(0,advised_command/* shell */.vf) `install -d -m 700 -o ${serviceUser} ${path}`} there`,
@@ -7525,18 +7526,22 @@ const restoreFolderFindings = ({ desired, observed, traces }, member) => {
 };
 const haveSameDirectories = (hosts) => {
 	const inUse = hosts.filter((host) => host.service.unit && !(0,evidence/* hasRetiredUnit */.YC)(host));
-	return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2);
+	return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => nextStartValue(host, flag))).size < 2);
 };
 const ownLayoutRestoreFindings = (situation, member, now) => {
 	const { desired, observed } = situation;
 	const { service, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, member);
-	const begun = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
-	const ofNew = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles: begun });
-	const ofKept = keptUnitFindings(situation, planRestoredHost(situation, member, now));
-	const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))];
-	if (findings.length > 0 || hasMemberData || begun)
+	const expectsFiles = service.unit !== undefined || (0,old_cluster/* restoreRecordOn */.xE)(situation, member.name) !== undefined;
+	const asNewMember = (0,bootstrap/* newMemberFindings */.vF)(desired, observed, member, { expectsFiles });
+	const forKeptUnit = keptUnitFindings(situation, planRestoredHost(situation, member, now));
+	const findings = [
+		...asNewMember,
+		...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
+	];
+	if (findings.length > 0 || hasMemberData || expectsFiles)
 		return findings;
-	const other = (0,evidence/* dormantEvidence */.HI)(desired, observed, member, other_etcds/* othersBeforeBootstrap */.b7) ?? (0,evidence/* evidenceOf */.X1)(desired, observed, member);
+	const other = (0,evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member, other_etcds/* othersBeforeBootstrap */.b7) ??
+		(0,evidence/* classifyHost */.R)(desired, observed, member);
 	return (0,plan_findings/* when */.z)(other.kind === 'foreign', {
 		kind: 'other-etcd',
 		problem: other.clause,
@@ -7554,7 +7559,7 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 			},
 		];
 	}
-	const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version];
+	const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version];
 	return [
 		...(0,checks/* checkHost */.RC)({ desired: (0,cluster_desired/* desiredFor */.ER)(desired, member), observed, host, works: new Set(['start']) }),
 		...(0,plan_findings/* when */.z)(hasExpiredCertificate(host, now), {
@@ -7562,14 +7567,14 @@ const adoptedRestoreFindings = ({ desired, observed }, member, now) => {
 			problem: 'its certificate has expired, so the restored members could not connect',
 			next: 'renew it first',
 		}),
-		...(0,plan_findings/* when */.z)(has !== wanted, {
+		...(0,plan_findings/* when */.z)(installed !== wanted, {
 			kind: 'restore-keeps-release',
-			problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-			...remedyForOtherRelease(observed, wanted),
+			problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
+			...adviceOnOtherRelease(observed, wanted),
 		}),
 	];
 };
-const remedyForOtherRelease = ({ hosts }, wanted) => {
+const adviceOnOtherRelease = ({ hosts }, wanted) => {
 	const releases = [...new Set(hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))];
 	const version = releases.includes(wanted) ? wanted : (0,cluster_version/* lowestVersion */.fN)(releases);
 	const manually = 'replace etcd and its tools on that host with that release';
@@ -7583,13 +7588,13 @@ const remedyForOtherRelease = ({ hosts }, wanted) => {
 const restoreSpaceFindings = ({ desired, observed, traces }, member, { size }) => {
 	const [layout, host] = [(0,cluster_desired/* layoutOf */.aH)(desired, member), (0,state_hosts/* hostOf */.w4)(observed, member)];
 	const { dataDir, walDir, stateDir } = host;
-	const left = traces.find((trace) => trace.member === member.name)?.leftBytes ?? 0;
+	const left = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0;
 	const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0;
 	// The old member needs space for its own WAL until it stops.
 	const forLogs = 2 * (0,cluster_sizes/* spaceForScratch */.kM)(0);
 	return [
 		{ path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
-		{ path: (0,cluster_places/* walFolder */.F9)(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
+		{ path: (0,cluster_paths/* walDirFlag */.iE)(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
 	].flatMap(({ path, free, need }) => (0,plan_findings/* when */.z)(free < need, {
 		kind: 'no-space',
 		problem: `${path} has ${(0,cluster_sizes/* inMebibytes */.Ko)(free)} free, and ${(0,cluster_sizes/* inMebibytes */.Ko)(need)} are needed for the new data beside the old`,
@@ -7633,7 +7638,7 @@ const sendLeaseRevoke = (client, id) => new Promise((resolve, reject) => {
 });
 const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
 	const label = 'read the port of the new member';
-	const args = [`${cluster_places/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`];
+	const args = [`${cluster_paths/* STATE_DIR */.e$}/${site.layout.serviceName}/restore-port`];
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, { label, script: scripts.sh['print-file'], args, timeoutMs: SILENCE_MS });
 	const [host, port] = ['127.0.0.1', Number(stdout)];
 	const socket = await site.openTcp(host, port, SILENCE_MS);
@@ -7726,12 +7731,12 @@ const verifyRestoredMembers = (start) => withAllScopes(start.members, (one, insi
 const PROBE_KEY = 'etcd-deploy/probe/restore';
 const trialStartCommand = ({ member, observed, programs }, version) => {
 	const { name, clientUrl } = member;
-	const given = settingOn(observed, 'election-timeout') ?? '';
+	const given = nextStartValue(observed, 'election-timeout') ?? '';
 	const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000;
 	return [
 		programs.etcd,
 		`--name=${name}`,
-		`--listen-peer-urls=${(observed.adopted && settingOn(observed, 'listen-peer-urls')) || (0,flags/* listenPeerUrls */.ys)(member)}`,
+		`--listen-peer-urls=${(observed.adopted && nextStartValue(observed, 'listen-peer-urls')) || (0,flags/* listenPeerUrls */.ys)(member)}`,
 		`--advertise-client-urls=${clientUrl}`,
 		// A host may reach the others from any of its addresses.
 		`--${(0,cluster_version/* compareMinors */.I2)(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,
@@ -8007,7 +8012,7 @@ const stopOldMembers = async (items, context) => {
 	for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
 		await awaitOnEachHost(context, group, (host) => {
 			// An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
-			const isBehind = settingOn((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
+			const isBehind = nextStartValue((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
 			return (0,restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
 		});
 };
@@ -8158,8 +8163,8 @@ const placeTlsFiles = (items, context) => {
 		const { serviceName, serviceUser, adopted } = site.layout;
 		const { ca, serverCertificate, serverKey } = (0,added_tls/* addedTlsFiles */.dw)(adoptedFactsOf(context, host));
 		const pair = await firstPairOf(context, host);
-		const caDir = (0,cluster_places/* folderOf */.yS)(ca);
-		const layout = { serviceName, serviceUser, caDir, binDir: (0,cluster_places/* folderOf */.yS)(caDir), dataDir: '', walDir: '' };
+		const caDir = (0,cluster_paths/* parentOf */.gN)(ca);
+		const layout = { serviceName, serviceUser, caDir, binDir: (0,cluster_paths/* parentOf */.gN)(caDir), dataDir: '', walDir: '' };
 		await (0,files/* ensureDirectories */.m5)({ ...site, layout });
 		const forAll = { mode: '644', owner: 'root', group: 'root' };
 		const forEtcd = { mode: '600', owner: serviceUser, group: adopted?.serviceGroup ?? '' };
@@ -8199,7 +8204,7 @@ const keyBelow = (prefix) => (0,keys_keys/* prefixRange */.EE)(`${prefix}${TRIED
 const trialsOf = (user, all) => {
 	if (user.isRoot)
 		return [{ what: 'use the permissions of the role root', isAllowed: true }];
-	const prefixesFor = (right) => user.grants.filter((grant) => (0,users/* includesRight */.Iq)(grant, right)).map(({ prefix }) => prefix);
+	const prefixesFor = (right) => user.grants.filter((grant) => (0,users/* grantsAccess */.C8)(grant, right)).map(({ prefix }) => prefix);
 	const elsewhere = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~'];
 	const denied = (right) => {
 		const allowed = prefixesFor(right);
@@ -8674,7 +8679,7 @@ const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
 var backup = __webpack_require__(87924);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(63161);
+var make_plan = __webpack_require__(79827);
 ;// CONCATENATED MODULE: ./src/apply/turn-markers.ts
 
 
@@ -8729,7 +8734,7 @@ const turnLine = (turn) => {
 		span: (phase) => turn.spans.find((span) => span.phase === phase),
 		at: (ms) => `at ${(0,format/* formatTimeOfDay */.qY)(new Date(turn.clockZero + ms))}`,
 	};
-	const events = [...changeClauses(turn, timeline), ...revertClauses(timeline)];
+	const events = [...changeClauses(turn, timeline), ...rollbackClauses(timeline)];
 	if (events.length === 0)
 		return undefined;
 	const gap = turn.gapMs === undefined ? '' : `; longest write gap ${(0,format/* formatDuration */.a3)(turn.gapMs)}`;
@@ -8765,15 +8770,15 @@ const changeClauses = (turn, timeline) => {
 	if (remove && span('gate after'))
 		return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`];
 	if (move && span('gate after'))
-		return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${since(move, move.to)}`];
+		return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${describeElapsed(move, move.to)}`];
 	return joinClauses(timeline);
 };
-const since = ({ from }, ms) => `(after ${(0,format/* formatDuration */.a3)(ms - from)})`;
+const describeElapsed = ({ from }, ms) => `(after ${(0,format/* formatDuration */.a3)(ms - from)})`;
 const recoveryClauses = ({ span, at }, outage) => {
 	const soak = span('soak');
 	if (soak === undefined)
 		return ['not seen healthy'];
-	const healthy = `healthy again ${at(soak.from)} ${since(outage, soak.from)}`;
+	const healthy = `healthy again ${at(soak.from)} ${describeElapsed(outage, soak.from)}`;
 	return soak.verdict?.ok === false ? [healthy, 'but not for long'] : [healthy];
 };
 const renewalClauses = ({ span, at }) => {
@@ -8789,19 +8794,21 @@ const joinClauses = ({ span, at }) => {
 	const [add, voting] = [span('add'), span('join')];
 	if (!add?.ok)
 		return [];
-	const vote = voting ? `became a voter ${at(voting.from)} ${since(add, voting.from)}` : 'no vote yet';
+	const vote = voting
+		? `became a voter ${at(voting.from)} ${describeElapsed(add, voting.from)}`
+		: 'no vote yet';
 	return [`joined as a learner ${at(add.to)}`, vote];
 };
-const revertClauses = ({ span, at }) => {
-	const revert = span('revert');
-	if (revert === undefined)
+const rollbackClauses = ({ span, at }) => {
+	const rollback = span('revert');
+	if (rollback === undefined)
 		return [];
-	// Only a revert that has worked is followed by a health check.
-	if (revert.verdict === undefined)
-		return [`rollback attempted ${at(revert.from)}`];
+	// Only a successful rollback is followed by a health check.
+	if (rollback.verdict === undefined)
+		return [`rollback attempted ${at(rollback.from)}`];
 	return [
-		`rolled back ${at(revert.from)}`,
-		revert.ok ? `seen healthy ${at(revert.to)}` : 'not healthy after that',
+		`rolled back ${at(rollback.from)}`,
+		rollback.ok ? `seen healthy ${at(rollback.to)}` : 'not healthy after that',
 	];
 };
 
@@ -9624,7 +9631,7 @@ var old_data = __webpack_require__(23703);
 
 
 const oldDataOn = async (session, ...where) => {
-	const folders = (await listOldFolders(session, ...where)).filter(({ path }) => (0,old_data/* timeSetAside */.ei)(path) !== '');
+	const folders = (await listOldFolders(session, ...where)).filter(({ path }) => (0,old_data/* oldDataTime */.XQ)(path) !== '');
 	const endingOf = ({ path }) => path.slice((0,old_data/* formerPath */.n2)(path).length);
 	return folders.map((folder) => {
 		const { path, size, isShared } = folder;
@@ -9634,7 +9641,7 @@ const oldDataOn = async (session, ...where) => {
 			member: session.member,
 			name: path.slice(path.lastIndexOf('/') + 1),
 			path,
-			time: (0,old_data/* timeSetAside */.ei)(path),
+			time: (0,old_data/* oldDataTime */.XQ)(path),
 			size,
 			clusterId: logs.flatMap(({ logHead }) => (0,wal/* walIdentity */.h8)(logHead)?.clusterId ?? [])[0] ?? '',
 			...revisionAndIndexOf(folder),
@@ -9721,8 +9728,8 @@ const serviceAndDirectoriesOf = (member, etcd) => {
 		};
 	const { path, value } = settings;
 	const dataDir = running?.dataDir ?? settings.dataDir;
-	const logDir = (0,cluster_places/* isWithin */.UO)(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir');
-	if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || (0,cluster_places/* isWithin */.UO)(dataDir, logDir))))
+	const logDir = (0,cluster_paths/* isWithin */.UO)(path('wal-dir'), `${dataDir}/member`) ? '' : path('wal-dir');
+	if (!isPlainPath(dataDir) || (logDir !== '' && (!isPlainPath(logDir) || (0,cluster_paths/* isWithin */.UO)(dataDir, logDir))))
 		return {
 			...refusal,
 			kind: 'destroy-unknown-data',
@@ -9731,38 +9738,38 @@ const serviceAndDirectoriesOf = (member, etcd) => {
 	const [peerUrls, clientUrls] = [value('initial-advertise-peer-urls'), value('advertise-client-urls')];
 	return { serviceName, dataDir, logDir, peerUrls, clientUrls };
 };
-const etcdsSharingDataDir = (home, etcds) => etcds
-	.filter(({ serviceName, running, enabled }) => serviceName !== home.serviceName && (running ?? enabled) !== undefined)
+const etcdsSharingDataDir = (memberPaths, etcds) => etcds
+	.filter(({ serviceName, running, enabled }) => serviceName !== memberPaths.serviceName && (running ?? enabled) !== undefined)
 	// A path inside a container is not that of the host.
 	.filter(({ running }) => !running?.process.container)
-	.filter((etcd) => (etcd.running?.dataDir ?? (0,found_start/* startSettings */.Y_)(etcd)?.dataDir) === home.dataDir)
+	.filter((etcd) => (etcd.running?.dataDir ?? (0,found_start/* startSettings */.Y_)(etcd)?.dataDir) === memberPaths.dataDir)
 	.map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }));
-const planDestroy = (desired, found) => {
+const planDestroy = (desired, members) => {
 	const { confirm = '', removeData = false } = desired.destroy ?? {};
-	const clusterId = clusterIdToDestroy(found, confirm);
+	const clusterId = clusterIdToDestroy(members, confirm);
 	const refusal = (0,guards/* refusalByGuards */._)(desired, {
 		cluster: clusterId === '' ? undefined : { clusterId },
-		hosts: found.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
+		hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
 	});
 	if (refusal)
 		return refusal;
 	const findings = [
 		...(clusterId === '' ? [] : (0,identity/* confirmFindings */.N0)(confirm, clusterId)),
-		...found.flatMap((one) => destroyFindings(one, clusterId)),
-		...unlistedMemberFindings(desired, found, clusterId),
+		...members.flatMap((one) => destroyFindings(one, clusterId)),
+		...unlistedMemberFindings(desired, members, clusterId),
 	];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings });
 	const isDeleted = (path) => removeData && path.includes(`.removed-${clusterId || confirm}-`);
 	const act = removeData ? 'delete' : 'set-aside';
-	const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
-		const paths = [...state.data, ...state.setAside.filter(isDeleted)];
+	const destructions = members.flatMap(({ member, home, isOurUnit, ...state }) => {
+		const paths = [...state.data, ...state.oldData.filter(isDeleted)];
 		// Earlier releases only disabled the unit of another tool.
-		const canStart = state.unit !== '' && state.notedClusterId !== '' && !state.isFenced;
-		const isLeft = paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles;
-		return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : [];
+		const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked;
+		const hasWorkLeft = paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles;
+		return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : [];
 	});
-	const fate = removeData ? 'delete the data permanently' : 'rename and keep the data';
+	const dataAction = removeData ? 'delete the data permanently' : 'rename and keep the data';
 	const stages = (0,planners/* stagesFor */.vP)({
 		...planned_work/* NO_WORK */.I,
 		desired,
@@ -9770,60 +9777,60 @@ const planDestroy = (desired, found) => {
 		destructions,
 		skipsVerdict: true,
 	});
-	const clientEffects = (0,dependents/* dependentEffects */._9)(stages, found.map((one) => ({ member: one.member, service: one })));
+	const clientEffects = (0,dependents/* dependentEffects */._9)(stages, members.map((one) => ({ member: one.member, service: one })));
 	return {
 		kind: 'ready',
 		stages,
 		...(clientEffects.length > 0 && { clientEffects }),
 		summary: destructions.length === 0
 			? 'there is nothing to destroy'
-			: `destroy ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}: stop ${(0,src_text/* count */.U9)(destructions.length, 'member')}, and ${fate}`,
+			: `destroy ${(0,cluster_observed/* clusterNamed */.Q)(clusterId)}: stop ${(0,src_text/* count */.U9)(destructions.length, 'member')}, and ${dataAction}`,
 		units: [],
 		...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
-		warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
+		warnings: destructions.length === 0 ? [] : members.flatMap(dependentWarnings),
 		notes: [
 			...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
-			...desired.members.flatMap(({ name }) => destroyNotesForHost(found.find(({ member }) => member === name), isDeleted).map((note) => (0,message/* ofMember */.mB)(name, note))),
+			...desired.members.flatMap(({ name }) => destroyNotesForHost(members.find(({ member }) => member === name), isDeleted).map((note) => (0,message/* ofMember */.mB)(name, note))),
 		],
 	};
 };
 const listPaths = (paths) => (0,src_text/* visibleLine */.P8)(paths.join(', '), 1000);
 const clusterIdToDestroy = (found, confirm) => {
 	const inLogs = found.flatMap(({ clusterId }) => clusterId || []);
-	const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ notedClusterId }) => notedClusterId || []);
+	const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ recordedClusterId }) => recordedClusterId || []);
 	return ids.includes(confirm) ? confirm : (ids[0] ?? '');
 };
-const destroyFindings = (one, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member), [
-	...one.fixed.map((path) => ({
+const destroyFindings = (target, clusterId) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(target.member), [
+	...target.unrenamable.map((path) => ({
 		kind: 'destroy-fixed-data',
 		problem: `${(0,src_text/* visibleLine */.P8)(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
 		next: 'correct that, or stop the member and remove its data manually',
 	})),
-	...sharedDataFindings(one),
-	...(0,plan_findings/* when */.z)(one.clusterId !== '' && one.clusterId !== clusterId, {
+	...sharedDataFindings(target),
+	...(0,plan_findings/* when */.z)(target.clusterId !== '' && target.clusterId !== clusterId, {
 		kind: 'destroy-mixed',
-		problem: `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`,
+		problem: `has data of cluster ${target.clusterId}, not of cluster ${clusterId}`,
 		next: 'destroy each cluster in a run of its own',
 	}),
-	...(0,plan_findings/* when */.z)(clusterId === '' && (one.isActive || one.data.length > 0), {
+	...(0,plan_findings/* when */.z)(clusterId === '' && (target.isActive || target.data.length > 0), {
 		kind: 'destroy-unknown-id',
 		problem: "runs or has data, but no member has a readable log with the cluster's ID",
 		next: 'stop the member and remove its data manually',
 	}),
 ]);
-const sharedDataFindings = (one) => {
+const sharedDataFindings = (target) => {
 	// A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
-	const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '');
+	const sharer = target.sharers.find(({ isInUse }) => isInUse || target.unit === '');
 	if (sharer === undefined)
 		return [];
-	return (0,plan_findings/* when */.z)(one.data.length > 0, {
+	return (0,plan_findings/* when */.z)(target.data.length > 0, {
 		kind: 'destroy-shared-data',
-		problem: `${(0,src_text/* visibleLine */.P8)(one.home.dataDir)} is the data directory of ${(0,src_text/* visibleLine */.P8)(sharer.owner)} too`,
+		problem: `${(0,src_text/* visibleLine */.P8)(target.home.dataDir)} is the data directory of ${(0,src_text/* visibleLine */.P8)(sharer.owner)} too`,
 		next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
 	});
 };
 const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
-	// Unlike `ranOn`, these URLs also match a named row, and a host whose data has no readable ID.
+	// Unlike `ranOn`, these URLs also match a member that has a name, and a host whose data has no readable ID.
 	const urls = [
 		...members.map(({ peerUrl }) => peerUrl),
 		...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -9834,9 +9841,9 @@ const unlistedMemberFindings = ({ members, destroy }, found, clusterId) => {
 	const rows = (running.length > 0 ? running : found).flatMap((one) => one.members);
 	const emptied = found
 		.filter(({ data }) => data.length === 0)
-		.map(({ member, notedClusterId, addresses }) => ({
+		.map(({ member, recordedClusterId, addresses }) => ({
 		member: members.find(({ name }) => name === member),
-		confirmsName: notedClusterId === clusterId,
+		confirmsName: recordedClusterId === clusterId,
 		addresses,
 	}));
 	return [...new Map(rows.map((row) => [row.id, row])).values()]
@@ -9855,19 +9862,19 @@ const generalDestroyNotes = (clusterId, confirm) => [
 	'snapshots, certificates, releases and the service user stay on the hosts',
 	...(0,plan_findings/* when */.z)(confirm === '', clusterId === '' ? 'no host has data, so confirm accepts any ID' : `destroy needs confirm: ${clusterId}`),
 ];
-const destroyNotesForHost = (one, isDeleted) => {
-	if (one === undefined)
+const destroyNotesForHost = (target, isDeleted) => {
+	if (target === undefined)
 		return ['no service of this cluster was found, so nothing is changed there'];
-	const kept = one.setAside.filter((path) => !isDeleted(path));
+	const kept = target.oldData.filter((path) => !isDeleted(path));
 	return [
 		...(0,plan_findings/* when */.z)(kept.length > 0, `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`),
-		...(one.unit !== '' && !one.isOurUnit
+		...(target.unit !== '' && !target.isOurUnit
 			? [
-				`${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
-				`the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
+				`${target.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+				`the drop-in etcd-deploy-destroyed.conf keeps ${target.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
 			]
 			: []),
-		...(0,plan_findings/* when */.z)(one.keepsDropIn, 'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there'),
+		...(0,plan_findings/* when */.z)(target.keepsDropIn, 'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there'),
 	];
 };
 
@@ -9876,25 +9883,25 @@ const destroyNotesForHost = (one, isDeleted) => {
 
 
 
-const foldersWithOldDataBeside = ({ dataDir, logDir, }) => [
+const directoriesWithOldData = ({ dataDir, logDir, }) => [
 	`${dataDir}/member`,
 	`${dataDir}/member/wal`,
 	...(0,plan_findings/* when */.z)(logDir !== '', logDir),
 ];
-const foldersOfEtcd = (etcd) => {
+const directoriesOfEtcd = (etcd) => {
 	// The directories of a container count too, as they often have the same paths on its host.
-	const home = serviceAndDirectoriesOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner });
-	return 'problem' in home ? [] : foldersWithOldDataBeside(home);
+	const paths = serviceAndDirectoriesOf('', { ...etcd, serviceName: etcd.serviceName ?? etcd.owner });
+	return 'problem' in paths ? [] : directoriesWithOldData(paths);
 };
-const oldDataPlaces = (layout, own, etcds) => {
+const oldDataLocations = (layout, own, etcds) => {
 	const serviceName = own?.serviceName ?? layout.serviceName;
 	const isOwn = (etcd) => own !== undefined && etcd.serviceName === serviceName;
-	const folders = etcds.filter(isOwn).flatMap(foldersOfEtcd);
+	const folders = etcds.filter(isOwn).flatMap(directoriesOfEtcd);
 	// A new layout leaves the member's former unit disabled.
-	const isFormerUnit = (etcd) => etcd.enabled === false && !etcd.running && folders.includes(foldersOfEtcd(etcd)[0] ?? '');
+	const isFormerUnit = (etcd) => etcd.enabled === false && !etcd.running && folders.includes(directoriesOfEtcd(etcd)[0] ?? '');
 	const others = etcds.filter((etcd) => !isOwn(etcd) && (0,found_start/* startSettings */.Y_)(etcd) && !isFormerUnit(etcd));
-	const inInputs = others.length > 0 ? [] : foldersWithOldDataBeside({ ...layout, logDir: (0,cluster_places/* walFolder */.F9)(layout) });
-	return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(foldersOfEtcd) };
+	const inInputs = others.length > 0 ? [] : directoriesWithOldData({ ...layout, logDir: (0,cluster_paths/* walDirFlag */.iE)(layout) });
+	return { serviceName, folders: [...folders, ...inInputs], foreign: others.flatMap(directoriesOfEtcd) };
 };
 
 // EXTERNAL MODULE: ./src/plan/locate/places.ts
@@ -9932,7 +9939,7 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined;
 		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
 		const own = choice.kind === 'found' ? choice.etcds[index] : named;
-		const { serviceName, foreign, ...places } = oldDataPlaces(desired.layout, own, all);
+		const { serviceName, foreign, ...places } = oldDataLocations(desired.layout, own, all);
 		const listed = await oldDataOn(session, { serviceName, folders: [...places.folders, ...folders] });
 		const found = listed.map((one) => foreign.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
 		// Only the service whose lock a run holds may lose data.
@@ -9986,9 +9993,9 @@ var change = __webpack_require__(58699);
 
 
 
-const seenAtEndpoints = (answers, clusterId) => {
-	const judged = (0,evaluate/* judgeClusterHealth */.or)(answers, { members: undefined, maxLatencyMs: undefined, clusterId });
-	const endpoints = judged.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }));
+const evaluateEndpoints = (answers, clusterId) => {
+	const health = (0,evaluate/* judgeClusterHealth */.or)(answers, { members: undefined, maxLatencyMs: undefined, clusterId });
+	const endpoints = health.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }));
 	const statuses = answers.endpoints.flatMap(({ status }, index) => {
 		if (!status.ok)
 			return [];
@@ -9996,25 +10003,25 @@ const seenAtEndpoints = (answers, clusterId) => {
 		const { name, isLeader } = endpoints[index];
 		return { member: name, version, storageVersion, isLeader, dbSize, revision };
 	});
-	const { members, alarms } = judged;
+	const { members, alarms } = health;
 	return {
-		verdict: { ...judged, endpoints },
-		cluster: { clusterId: judged.clusterId, members, statuses, ...(alarms && { alarms }) },
+		verdict: { ...health, endpoints },
+		cluster: { clusterId: health.clusterId, members, statuses, ...(alarms && { alarms }) },
 	};
 };
 const endpointsWithData = ({ verdict, cluster }) => {
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	return verdict.endpoints.filter(({ name, down, version, isLearner }) => !down && version !== '' && !isLearner && (agreeing?.includes(name) ?? true));
 };
-const sourceEndpoint = (seen) => (0,change/* followerFirst */.dj)(endpointsWithData(seen).map((one) => ({ ...one, leads: one.isLeader })));
-const planBackupFromEndpoints = (seen, folder) => {
-	const { verdict, cluster, source: compared } = seen;
+const sourceEndpoint = (observed) => (0,change/* followerFirst */.dj)(endpointsWithData(observed).map((one) => ({ ...one, leads: one.isLeader })));
+const planBackupFromEndpoints = (observed, directory) => {
+	const { verdict, cluster, source: compared } = observed;
 	const agreeing = (0,backup/* agreeingMajority */.I_)(cluster);
 	const diverged = agreeing ? undefined : (0,blocked/* refusalOfDivergence */.SM)({ hosts: [], links: [], cluster });
 	if (diverged !== undefined)
 		return diverged;
-	const source = sourceEndpoint(seen);
-	const findings = endpointFindings(seen, source !== undefined);
+	const source = sourceEndpoint(observed);
+	const findings = endpointFindings(observed, source !== undefined);
 	if (source === undefined || findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('no snapshot can be taken', { findings });
 	const reason = source.isLeader ? 'no other endpoint is healthy' : 'it is a follower';
@@ -10027,7 +10034,7 @@ const planBackupFromEndpoints = (seen, folder) => {
 	return {
 		kind: 'ready',
 		stages: [{ kind: 'snapshot', items: [{ member: source.name, reason }] }],
-		summary: `stream a snapshot of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} from ${(0,health_verdict/* describeEndpoint */.N2)(source)} to ${folder} on this machine`,
+		summary: `stream a snapshot of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} from ${(0,health_verdict/* describeEndpoint */.N2)(source)} to ${directory} on this machine`,
 		units: [],
 		clusterId: cluster.clusterId,
 		notes: [
@@ -10531,7 +10538,7 @@ const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, a
 const observeEndpoints = async ({ inputs: { desired } }, run) => {
 	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] };
 	const answers = await (0,health_probe/* probeHealth */.v_)(probe);
-	const first = seenAtEndpoints(answers, desired.health.expectClusterId);
+	const first = evaluateEndpoints(answers, desired.health.expectClusterId);
 	const { endpoint } = sourceEndpoint(first) ?? {};
 	if (endpoint === undefined || first.cluster.clusterId === '')
 		return first;
@@ -10921,8 +10928,8 @@ const keyTable = (keys) => {
 	const [revisions, live, leases] = [new Uint32Array(slots), new Uint32Array(slots), new Uint32Array(slots)];
 	const [allBytes, nodes] = [new Float32Array(slots), new Uint16Array(slots)];
 	const columns = [hashes, newest, revisions, live, leases, allBytes, nodes];
-	let [used, oneIn] = [0, 1];
-	const isKept = (hash) => Math.floor(hash / 2 ** 32) % oneIn === 0;
+	let [used, sampleRate] = [0, 1];
+	const isKept = (hash) => Math.floor(hash / 2 ** 32) % sampleRate === 0;
 	const slotOf = (hash) => {
 		let slot = (hash >>> 0) % slots;
 		while (hashes[slot] !== 0 && hashes[slot] !== hash)
@@ -10930,7 +10937,7 @@ const keyTable = (keys) => {
 		return slot;
 	};
 	const thinOut = () => {
-		oneIn *= 2;
+		sampleRate *= 2;
 		const gap = hashes.indexOf(0);
 		for (let step = 1; step < slots; step++) {
 			const from = (gap + step) % slots;
@@ -10971,7 +10978,7 @@ const keyTable = (keys) => {
 			if (row.revision >= newest[slot]) {
 				newest[slot] = row.revision;
 				live[slot] = row.isDeletion ? 0 : row.bytes;
-				// Memory that is never written is never taken, and most keys have no lease.
+				// Zeroed memory is allocated only when it is written, and most keys have no lease.
 				if (leases[slot] !== row.lease)
 					leases[slot] = row.lease;
 				nodes[slot] = row.node;
@@ -10991,16 +10998,16 @@ const keyTable = (keys) => {
 					leased[next++] = lease;
 			return leased.sort().reduce((sum, lease, at) => sum + Number(lease !== leased[at - 1]), 0);
 		},
-		oneIn: () => oneIn,
+		oneIn: () => sampleRate,
 	};
 };
 
 ;// CONCATENATED MODULE: ./src/cluster/keys/prefix-tree.ts
 const MAX_DEPTH = 6;
 const MAX_PREFIX_LENGTH = 120;
-const FREE_NODES = 10_000;
+const EXACT_NODES = 10_000;
 const MAX_NODES = 60_000;
-const LOTS = 4000;
+const SAMPLED_NODES = 4000;
 const KUBERNETES = '/registry/';
 const prefixLengths = (key) => {
 	const lengths = [];
@@ -11018,14 +11025,14 @@ const prefixLengths = (key) => {
 };
 const prefixTree = (dbSize) => {
 	const nodes = [];
-	const grow = (prefix) => {
+	const addNode = (prefix) => {
 		const counts = { bytes: 0, revisions: 0, liveBytes: 0, keys: 0 };
 		nodes.push({ id: nodes.length, prefix, children: new Map(), ...counts, isCrowded: false });
 		return nodes.at(-1);
 	};
-	const root = grow('');
-	const add = (key, bytes, lot) => {
-		const mayGrow = nodes.length < (lot * dbSize < bytes * LOTS ? MAX_NODES : FREE_NODES);
+	const root = addNode('');
+	const add = (key, bytes, random) => {
+		const mayGrow = nodes.length < (random * dbSize < bytes * SAMPLED_NODES ? MAX_NODES : EXACT_NODES);
 		let node = root;
 		for (const length of prefixLengths(key)) {
 			const prefix = key.slice(0, length);
@@ -11036,7 +11043,7 @@ const prefixTree = (dbSize) => {
 			}
 			if (child === undefined) {
 				// A slice would keep the whole key in memory.
-				child = grow(Buffer.from(prefix, 'latin1').toString('latin1'));
+				child = addNode(Buffer.from(prefix, 'latin1').toString('latin1'));
 				node.children.set(child.prefix, child);
 			}
 			node = child;
@@ -11057,7 +11064,7 @@ const sumOfRows = (prefix, rows) => ({
 const largestFirst = (a, b) => b.bytes - a.bytes || (a.prefix < b.prefix ? -1 : 1);
 const choosePrefixes = (nodes) => {
 	const totals = [];
-	// A child is younger than its parent.
+	// A child is created after its parent, so reverse order visits children first.
 	for (const node of nodes.toReversed())
 		totals[node.id] = sumOfRows(node.prefix, [
 			node,
@@ -11080,9 +11087,9 @@ const choosePrefixes = (nodes) => {
 		.filter(({ bytes }) => bytes > 0)
 		.sort(largestFirst);
 	const kept = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix);
-	const homes = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length);
-	const homeOfRow = all.map(({ prefix }) => homes.find((home) => prefix.startsWith(home)));
-	const rows = homes.map((home) => sumOfRows(home, all.filter((_, at) => homeOfRow[at] === home)));
+	const longestFirst = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length);
+	const ownerOfRow = all.map(({ prefix }) => longestFirst.find((owner) => prefix.startsWith(owner)));
+	const rows = longestFirst.map((owner) => sumOfRows(owner, all.filter((_, at) => ownerOfRow[at] === owner)));
 	return { rows: rows.filter(({ bytes }) => bytes > 0).sort(largestFirst), isEstimate };
 };
 
@@ -11117,7 +11124,7 @@ const topKeys = () => {
 	};
 	return { top, offer };
 };
-const emptyReading = (dbSize, roomForKeys) => ({
+const emptyTotals = (dbSize, roomForKeys) => ({
 	tree: prefixTree(dbSize),
 	table: keyTable(roomForKeys),
 	rewritten: topKeys(),
@@ -11127,15 +11134,15 @@ const emptyReading = (dbSize, roomForKeys) => ({
 });
 const wholeNumber = (text = '') => (Number.isSafeInteger(Number(text)) ? Number(text) : 0);
 const SCRATCH = Buffer.alloc(8192);
-const countRevision = ({ tree, table, rewritten, largest, counts }, words) => {
-	const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber);
+const countRevision = ({ tree, table, rewritten, largest, counts }, fields) => {
+	const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = fields.slice(1, 6).map(wholeNumber);
 	if (length < 1)
 		return;
-	const decoded = SCRATCH.write(words[6] ?? '', 'base64');
+	const decoded = SCRATCH.write(fields[6] ?? '', 'base64');
 	const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length));
 	const bytes = length + Math.max(0, value);
 	const hash = hashOfKey(key, length);
-	// The golden ratio gives each revision of a key another lot.
+	// The golden ratio gives each revision of a key a different pseudo-random number.
 	const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1);
 	const known = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node });
 	if (known && known.revisions > 1)
@@ -11164,15 +11171,15 @@ const countLiveKeys = (nodes, table) => {
 		node.liveBytes = scaled(liveBytes, bytes, node.bytes);
 	}
 };
-const contentsRead = (reading, isSteady) => {
-	const { tree, table, counts } = reading;
+const summarizeTotals = (totals, isConsistent) => {
+	const { tree, table, counts } = totals;
 	countLiveKeys(tree.nodes, table);
 	const { rows, isEstimate } = choosePrefixes(tree.nodes);
 	const sum = (field) => tree.nodes.reduce((total, node) => total + node[field], 0);
 	const isSampled = table.oneIn() > 1;
 	const leasesInUse = isSampled ? counts.leasedRevisions : table.leasesInUse();
 	const estimates = [
-		!isSteady &&
+		!isConsistent &&
 			'all key statistics, because the database changed while it was read, or a page could not be read',
 		isSampled &&
 			`the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
@@ -11194,49 +11201,49 @@ const contentsRead = (reading, isSteady) => {
 			liveBytes,
 			historyBytes: bytes - liveBytes,
 		})),
-		mostRewritten: reading.rewritten.top.map(({ key, score, bytes }) => ({
+		mostRewritten: totals.rewritten.top.map(({ key, score, bytes }) => ({
 			key: printableKey(key),
 			revisions: score,
 			bytes,
 		})),
-		largestValues: reading.largest.top.map(({ key, bytes }) => ({ key: printableKey(key), bytes })),
+		largestValues: totals.largest.top.map(({ key, bytes }) => ({ key: printableKey(key), bytes })),
 		leases: {
 			count: counts.leases,
 			withoutKeys: Math.max(0, counts.leases - leasesInUse),
 			longestTtlSeconds: counts.longestTtl,
 		},
-		alarms: [...reading.alarms],
+		alarms: [...totals.alarms],
 		estimates: estimates.filter((estimate) => estimate !== false),
 	};
 };
 const keySizesReader = (dbSize, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
-	let reading;
+	let totals;
 	let end;
 	const take = (line) => {
-		const words = line.split(' ', 7);
-		const [word, first = ''] = words;
-		if (word === 'start')
-			return void ([reading, end] = [undefined, undefined]);
-		if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(word))
+		const fields = line.split(' ', 7);
+		const [lineKind, first = ''] = fields;
+		if (lineKind === 'start')
+			return void ([totals, end] = [undefined, undefined]);
+		if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(lineKind))
 			return;
-		reading ??= emptyReading(dbSize, roomForKeys);
-		const { counts } = reading;
-		if (word === 'row')
-			countRevision(reading, words);
-		else if (word === 'revision')
+		totals ??= emptyTotals(dbSize, roomForKeys);
+		const { counts } = totals;
+		if (lineKind === 'row')
+			countRevision(totals, fields);
+		else if (lineKind === 'revision')
 			counts.revision = Math.max(counts.revision, wholeNumber(first));
-		else if (word === 'compacted')
+		else if (lineKind === 'compacted')
 			counts.compacted = wholeNumber(first);
-		else if (word === 'end')
+		else if (lineKind === 'end')
 			end = first;
-		else if (word === 'alarm' && Object.hasOwn(ALARMS, first))
-			reading.alarms.add(ALARMS[first]);
-		else if (word === 'lease') {
+		else if (lineKind === 'alarm' && Object.hasOwn(ALARMS, first))
+			totals.alarms.add(ALARMS[first]);
+		else if (lineKind === 'lease') {
 			counts.leases++;
 			counts.longestTtl = Math.max(counts.longestTtl, wholeNumber(first));
 		}
 	};
-	const contents = () => reading && end !== undefined ? contentsRead(reading, end === '1') : undefined;
+	const contents = () => totals && end !== undefined ? summarizeTotals(totals, end === '1') : undefined;
 	return { take, contents };
 };
 
@@ -11473,7 +11480,7 @@ const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kerne
 const withBootFacts = async (operation, { run, sites, observed }) => {
 	const own = await ownBootId();
 	const boots = sites.map(async (site) => {
-		const paths = (0,start_obstacles/* pathsToStart */.u)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
+		const paths = (0,start_obstacles/* pathsNeededToStart */.H)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
 		const facts = await readBootFacts(site, operation, paths);
 		return facts.bootId === own ? { ...facts, runsAction: true } : facts;
 	});
@@ -11690,8 +11697,8 @@ const refusalOfWrites = (desired, observed) => {
 	return (0,blocked/* blockedIfAny */.mV)(REFUSED, findings);
 };
 const NOTHING_IN_LATEST = 'no key comes back: if a backup has run since the mistake, pause the backups, and set restore-from to a time before it (the snapshots operation lists them)';
-const planRestoreKeys = (desired, observed, surveyed) => {
-	const { member, snapshot, questions, surveys } = surveyed;
+const planRestoreKeys = (desired, observed, comparison) => {
+	const { member, snapshot, questions, surveys } = comparison;
 	const { clusterId = '', members: listed = [] } = observed.cluster ?? {};
 	const overwrite = desired.restore?.overwrite === true;
 	const empty = surveys.filter(hasNoKeysInSnapshot);
@@ -11720,7 +11727,7 @@ const planRestoreKeys = (desired, observed, surveyed) => {
 	const skipsVerdict = !doAllMembersServe(desired, observed);
 	// If the name has a cluster ID, the choice of the snapshot has already warned.
 	const isForeign = snapshot.clusterId === '' &&
-		!surveyed.contents.members.some(({ id }) => listed.some((row) => row.id === id));
+		!comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id));
 	const plan = {
 		kind: 'ready',
 		stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, keysToWrite, skipsVerdict }),
@@ -11746,14 +11753,14 @@ const doAllMembersServe = (desired, observed) => {
 };
 const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }) => same.count + missing.count + different.count + leased.count + expired.count === 0;
 const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }) => {
-	const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes));
+	const [asNarrow, asWide] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes));
 	return {
 		kind: 'unclear-prefix',
 		about: (0,plan/* aboutInput */.qj)('restore-keys'),
 		problem: bothMatch
 			? `the line ${(0,keys_keys/* showPrefix */.a0)(line)} can be read in two ways, and the snapshot has keys for both`
 			: `the snapshot has no key that begins with ${narrow.map(keys_keys/* showPrefix */.a0).join(' or ')}, and a part of that line would match other keys`,
-		next: `write that line as a JSON list, whose strings are taken as they are: ${one} or ${other}`,
+		next: `write that line as a JSON list, whose strings are taken as they are: ${asNarrow} or ${asWide}`,
 	};
 };
 const emptyPrefixesFinding = (surveys) => ({
@@ -11786,12 +11793,12 @@ const describeKeysToWrite = (line, overwrite) => {
 };
 const keySamplesInState = (surveys, state) => groupIntoPlanLines(surveys.filter((survey) => survey[state].count > 0)).map((line) => (0,keys_keys/* listSample */.no)((0,keys_keys/* joinSamples */.Az)(line.map((survey) => survey[state]))));
 const changedKeyNotes = (surveys, overwrite) => {
-	const fate = overwrite
+	const label = overwrite
 		? 'values to replace'
 		: 'values that differ are kept, unless restore-overwrite is true';
 	return [
 		...keySamplesInState(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
-		...keySamplesInState(surveys, 'different').map((keys) => `${fate}: ${keys}`),
+		...keySamplesInState(surveys, 'different').map((keys) => `${label}: ${keys}`),
 	];
 };
 const leasedKeyNotes = (surveys) => [
@@ -11805,9 +11812,9 @@ var upgrade_rules = __webpack_require__(77559);
 
 
 
-const programsToOpen = ({ release }, observed, member, snapshot) => {
-	const runs = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
-	const isRefused = (0,cluster_version/* compareMinors */.I2)(runs, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runs) > 0;
+const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
+	const runningVersion = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? '';
+	const isRefused = (0,cluster_version/* compareMinors */.I2)(runningVersion, '3.6.0') >= 0 && (0,cluster_version/* compareMinors */.I2)(`${snapshot.minor}.0`, runningVersion) > 0;
 	const version = [release.version, snapshot.release, upgrade_rules/* BEST_PATCH */.Gd[snapshot.minor] ?? ''].find((candidate) => (0,cluster_version/* minorOf */.Hs)(candidate) === snapshot.minor);
 	return isRefused && version ? { machine: (0,state_hosts/* hostOf */.w4)(observed, { name: member }).machine, version } : 'installed';
 };
@@ -11861,7 +11868,7 @@ const makeSnapshotSource = (snapshot, read, live, holder) => {
 	return {
 		snapshot,
 		deliver: (to) => (0,stored_snapshots/* deliverSnapshot */.Uu)(snapshot, to, readWithProgress).finally(() => live.clear()),
-		protect: async () => holder && (0,stored_snapshots/* protectSnapshot */.Yr)(holder, (0,cluster_places/* folderOf */.yS)(snapshot.path), snapshot.name),
+		protect: async () => holder && (0,stored_snapshots/* protectSnapshot */.Yr)(holder, (0,cluster_paths/* parentOf */.gN)(snapshot.path), snapshot.name),
 	};
 };
 
@@ -11966,7 +11973,7 @@ const requireIntactSnapshot = (found, facts, { allowUnhashed }) => {
 		hasHash,
 		minor,
 		release,
-		...(0,choose_snapshot/* factsInName */.YD)(name),
+		...(0,choose_snapshot/* parseSnapshotName */.FZ)(name),
 		...((0,snapshot_file/* isBigEndianSnapshot */.Ui)(facts) && { isBigEndian: true }),
 	};
 };
@@ -12006,7 +12013,7 @@ const sourceInSnapshotDir = async (run, asked, sessions, wanted, { clusterId, de
 };
 const sourceAtHostPath = async (run, asked, sessions, { path, member }) => {
 	const only = member === undefined ? undefined : namedHost(run, sessions, member);
-	const folder = (0,old_data/* setAsideFolderIn */.G7)(path);
+	const folder = (0,old_data/* parseOldDataDirectory */.UH)(path);
 	const { holder, facts, found } = await (folder === ''
 		? findByPath(run, only ? [only] : sessions, path)
 		: findInOldData(run, sessions, { folder, member: only?.member }));
@@ -12016,7 +12023,7 @@ const sourceAtHostPath = async (run, asked, sessions, { path, member }) => {
 		...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
 		...found,
 	};
-	const isPruned = (0,cluster_places/* folderOf */.yS)(snapshot.path) === run.inputs.desired.snapshot.dir;
+	const isPruned = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir;
 	const read = () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot);
 	return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined);
 };
@@ -12069,7 +12076,7 @@ const prepareSource = async (run) => {
 		const open = () => {
 			if (from.kind === 'path')
 				return sourceAtHostPath(placed, asked, sessions, pinned ?? from);
-			if (from.kind === 'name' && (0,old_data/* setAsideFolderIn */.G7)(from.name) !== '')
+			if (from.kind === 'name' && (0,old_data/* parseOldDataDirectory */.UH)(from.name) !== '')
 				return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name });
 			const wanted = pinned ? { kind: 'name', name: pinned.name } : from;
 			return sourceInSnapshotDir(run, asked, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
@@ -12138,7 +12145,7 @@ const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
 };
 const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 	const { snapshot } = source;
-	const programs = programsToOpen(run.inputs.desired, observed, site.member, snapshot);
+	const programs = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot);
 	const open = (path) => {
 		run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`);
 		return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work);
@@ -12154,10 +12161,10 @@ const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 };
 const compareRequestedKeys = async (stores, asked) => {
 	const { keys, unclear = [] } = asked;
-	const candidates = (0,keys_prefixes/* prefixesInQuestion */.o)(unclear);
+	const candidates = (0,keys_prefixes/* candidatePrefixes */.O)(unclear);
 	const totals = await countKeysIn(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
 	const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
-	const { prefixes, questions } = (0,keys_prefixes/* settlePrefixes */.u)(keys, unclear, (prefix) => withKeys.has(prefix));
+	const { prefixes, questions } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
 	const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), asked);
 	return { questions, surveys };
 };
@@ -12219,11 +12226,11 @@ const minorBeforeRestore = ({ desired, observed }, snapshot) => {
 };
 const installedRelease = ({ desired, observed }, snapshot) => {
 	// A destroy removes the unit, but leaves the release on which the old data ran.
-	const hasRun = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
+	const ranOldData = (version) => snapshot.isOldData === true && (0,cluster_version/* minorOf */.Hs)(version) === snapshot.minor && (0,releases_upgrade/* canBumpRevision */.qK)(version);
 	const hosts = desired.members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(({ service, binaries }) => {
 		const version = binaries.etcd?.version;
-		return version && (service.unit !== undefined || hasRun(version)) ? version : [];
+		return version && (service.unit !== undefined || ranOldData(version)) ? version : [];
 	});
 	const readers = installed.filter((version) => (0,cluster_version/* compareMinors */.I2)(version, `${snapshot.minor}.0`) >= 0);
 	return (0,cluster_version/* lowestVersion */.fN)(readers.length > 0 ? readers : installed);
@@ -12238,7 +12245,7 @@ const restoreVersion = (situation, snapshot) => {
 	// In a paused upgrade, an upgraded member may have taken the snapshot.
 	const isReleaseUsable = (0,releases_upgrade/* canBumpRevision */.qK)(release) && ['', (0,cluster_version/* minorOf */.Hs)(release)].includes(minor);
 	return (situation.desired.release.version ||
-		(0,old_cluster/* begunRestore */.y0)(situation)?.version ||
+		(0,old_cluster/* uncommittedRestore */.On)(situation)?.version ||
 		(!wouldUpgrade && installed) ||
 		(isReleaseUsable && release) ||
 		(upgrade_rules/* BEST_PATCH */.Gd[minor] ?? releases_release/* RECOMMENDED */.Q$));
@@ -12247,7 +12254,7 @@ const upgradeCompletedByRestore = (situation, snapshot) => {
 	const [from, to] = [minorBeforeRestore(situation, snapshot), situation.desired.release.version];
 	return from !== '' && (0,cluster_version/* compareMinors */.I2)(to, `${from}.0`) > 0 ? { from, to, removed: [] } : undefined;
 };
-const limitFindings = (situation, snapshot) => {
+const stopAfterFindings = (situation, snapshot) => {
 	const { desired, observed } = situation;
 	if (!(0,point_of_no_return/* isLimited */.lU)(desired, observed))
 		return [];
@@ -12255,13 +12262,13 @@ const limitFindings = (situation, snapshot) => {
 	const withoutVersion = { ...desired, release: { ...desired.release, version: '' } };
 	const kept = restoreVersion({ ...situation, desired: withoutVersion }, snapshot);
 	const previous = (0,releases_upgrade/* canBumpRevision */.qK)(kept) ? kept : (upgrade_rules/* BEST_PATCH */.Gd[(0,cluster_version/* minorOf */.Hs)(kept)] ?? kept);
-	const canGoBack = (0,cluster_version/* isDowngrade */.qk)([version], previous) && !desired.layout.adopted;
-	const undo = canGoBack ? `restore with version ${previous}` : undefined;
+	const canDowngrade = (0,cluster_version/* isDowngrade */.qk)([version], previous) && !desired.layout.adopted;
+	const undo = canDowngrade ? `restore with version ${previous}` : undefined;
 	const upgrade = upgradeCompletedByRestore(situation, snapshot);
 	if (upgrade)
 		return [(0,point_of_no_return/* limitPassedFinding */.zN)(upgrade, version, (0,cluster_version/* minorOf */.Hs)(previous) === upgrade.from ? undo : undefined)];
-	// A patch that cannot restore is no alternative.
-	return (0,plan_findings/* when */.z)(canGoBack && previous === installedRelease(situation, snapshot), {
+	// Do not advise a patch release that cannot restore.
+	return (0,plan_findings/* when */.z)(canDowngrade && previous === installedRelease(situation, snapshot), {
 		kind: 'stage-cannot-pause',
 		about: (0,plan/* aboutInput */.qj)('stop-after'),
 		problem: `cannot pause a restore, which would upgrade every member to ${version}`,
@@ -12271,24 +12278,24 @@ const limitFindings = (situation, snapshot) => {
 };
 const nextMinor = (minor) => `3.${Number(minor.split('.')[1]) + 1}`;
 const releaseFindings = (version, { minor }, isAdopted = false) => {
-	// A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
+	// A restore does not change an adopted release, and a deploy cannot while the cluster is down.
 	const advice = (release) => isAdopted
 		? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
 		: `set version to ${release}`;
-	const remedy = (better) => advice(upgrade_rules/* BEST_PATCH */.Gd[better] ?? better) +
-		(better === '3.5' && minor === '3.4'
+	const adviceForMinor = (targetMinor) => advice(upgrade_rules/* BEST_PATCH */.Gd[targetMinor] ?? targetMinor) +
+		(targetMinor === '3.5' && minor === '3.4'
 			? `; ${upgrade_rules/* BEST_PATCH */.Gd[minor]} would do too, but 3.4 is at its end of life`
 			: '');
 	const about = (0,plan/* aboutInput */.qj)('version');
-	const ahead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
-	if (ahead < 0) {
+	const minorsAhead = (0,cluster_version/* parseVersion */.ot)(`${minor}.0`) ? (0,cluster_version/* compareMinors */.I2)(version, `${minor}.0`) : 0;
+	if (minorsAhead < 0) {
 		const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`;
-		return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }];
+		return [{ kind: 'snapshot-too-new', about, problem, next: adviceForMinor(minor) }];
 	}
-	if (ahead > 1) {
+	if (minorsAhead > 1) {
 		const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`;
 		const next = nextMinor(minor) in upgrade_rules/* BEST_PATCH */.Gd
-			? remedy(nextMinor(minor))
+			? adviceForMinor(nextMinor(minor))
 			: `restore it manually with etcd ${minor}, upgrade that cluster to 3.3 or later, and take a new snapshot`;
 		return [{ kind: 'snapshot-too-old', about, problem, next }];
 	}
@@ -12296,7 +12303,7 @@ const releaseFindings = (version, { minor }, isAdopted = false) => {
 		kind: 'release-cannot-bump',
 		about,
 		problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-		next: remedy((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
+		next: adviceForMinor((0,cluster_version/* minorOf */.Hs)(version) === '3.4' && minor === '3.4' ? '3.5' : (0,cluster_version/* minorOf */.Hs)(version)),
 	});
 };
 
@@ -12320,38 +12327,38 @@ var authentication = __webpack_require__(16905);
 
 
 
-const accountChanges = (noun, now, then) => {
-	if (now === undefined || then === undefined)
+const accountChanges = (noun, current, restored) => {
+	if (current === undefined || restored === undefined)
 		return [`the ${noun} could not be compared`];
-	const clause = (fate, names) => (0,plan_findings/* when */.z)(names.length > 0, `${noun} that ${fate}: ${(0,keys_keys/* listSample */.no)(names.reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu))}`);
-	const [before, after] = [[...now.keys()], [...then.keys()]];
+	const clause = (verb, names) => (0,plan_findings/* when */.z)(names.length > 0, `${noun} that ${verb}: ${(0,keys_keys/* listSample */.no)(names.reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu))}`);
+	const [before, after] = [[...current.keys()], [...restored.keys()]];
 	return [
-		...clause('come back', after.filter((name) => !now.has(name))),
-		...clause('go', before.filter((name) => !then.has(name))),
-		...clause('change', before.filter((name) => then.has(name) && then.get(name) !== now.get(name))),
+		...clause('come back', after.filter((name) => !current.has(name))),
+		...clause('go', before.filter((name) => !restored.has(name))),
+		...clause('change', before.filter((name) => restored.has(name) && restored.get(name) !== current.get(name))),
 	];
 };
-const SWITCHED_OFF = 'the restore disables authentication, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
+const AUTH_DISABLED = 'the restore disables authentication, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
 	'restore a later snapshot, or deploy with authentication set to true at once';
-const STAYS_ON = 'authentication is on in the snapshot: users, passwords and roles will be those of that time';
+const AUTH_ENABLED = 'authentication is on in the snapshot: users, passwords and roles will be those of that time';
 const accessWarnings = (old, snapshot) => {
-	const now = old.find(({ isOn }) => isOn) ?? old[0];
+	const current = old.find(({ isOn }) => isOn) ?? old[0];
 	const names = (0,keys_keys/* listSample */.no)([...(snapshot.users?.keys() ?? [])].reduce(keys_keys/* sampleWithKey */.gY, keys_keys/* NO_KEYS */.vu));
 	const users = (0,plan_findings/* when */.z)(names !== '', `the snapshot brings these users, with their passwords and permissions of that time: ${names}`);
-	if (!snapshot.isOn && !now?.isOn)
+	if (!snapshot.isOn && !current?.isOn)
 		return users;
-	const changes = now && [
-		...accountChanges('users', now.users, snapshot.users),
-		...accountChanges('roles', now.roles, snapshot.roles),
+	const changes = current && [
+		...accountChanges('users', current.users, snapshot.users),
+		...accountChanges('roles', current.roles, snapshot.roles),
 	];
 	return [
-		snapshot.isOn ? STAYS_ON : SWITCHED_OFF,
-		...(0,plan_findings/* when */.z)(now?.isOn === false, 'the restore enables authentication: clients without a user are locked out'),
+		snapshot.isOn ? AUTH_ENABLED : AUTH_DISABLED,
+		...(0,plan_findings/* when */.z)(current?.isOn === false, 'the restore enables authentication: clients without a user are locked out'),
 		...(changes?.length ? [changes.join('; ')] : []),
 		...users,
 	];
 };
-const mayKnowCertificate = ({ desired, observed }, users) => desired.members.some((member) => {
+const mayAcceptMemberCertificates = ({ desired, observed }, users) => desired.members.some((member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if ((0,cluster_member/* isPlainUrl */.Aj)(member.clientUrl) || (host.adopted && (0,authentication/* ignoresCertificateNames */.py)(host)))
 		return false;
@@ -12366,7 +12373,7 @@ const mayKnowCertificate = ({ desired, observed }, users) => desired.members.som
 const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 	const { etcdUser } = situation.desired;
 	const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted);
-	const isRefused = etcdUser === undefined ? !mayKnowCertificate(situation, users) : refusal !== undefined;
+	const isRefused = etcdUser === undefined ? !mayAcceptMemberCertificates(situation, users) : refusal !== undefined;
 	const why = refusal
 		? `rejects the user ${etcdUser}: ${refusal.said}`
 		: 'has no user for the certificates of the members';
@@ -12402,7 +12409,7 @@ const clientEffects = (clients, { leases }, isServing) => {
 		...(0,plan_findings/* when */.z)(leased.length > 0, leaseEffect(clients, leases)),
 		...(0,plan_findings/* when */.z)(patroni.length > 0, patroniEffect(clients, isServing)),
 		...(0,plan_findings/* when */.z)(hasKubernetes, 'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes'),
-		// It does so when its watch is compacted (apisix/core/config_etcd.lua).
+		// APISIX reloads when its watch is compacted (apisix/core/config_etcd.lua).
 		...(0,plan_findings/* when */.z)(hasApisix, 'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time'),
 		...(0,plan_findings/* when */.z)(hasOthers || unread !== undefined, `${isAnyKnown ? 'other clients' : 'clients'} lose their watches, and the leases that they got after the snapshot: restart those that do not read their keys again by themselves`),
 	];
@@ -12437,7 +12444,7 @@ const hostsWithoutData = ({ desired, observed }) => (0,cluster_desired/* staying
 });
 const oldMembersNotInHosts = (situation, inSnapshot) => {
 	const { cluster, offlineData = [] } = situation.observed;
-	const recorded = (0,old_cluster/* begunRestore */.y0)(situation)?.members ?? {};
+	const recorded = (0,old_cluster/* uncommittedRestore */.On)(situation)?.members ?? {};
 	const known = [
 		...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
 		...(0,old_cluster/* recordedMembersWithHosts */.hJ)(situation, recorded)
@@ -12476,7 +12483,7 @@ var peer_names = __webpack_require__(729);
 
 
 
-const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
+const withPeerNamesAllowed = ({ certificates, layouts }, hosts) => {
 	if (layouts)
 		return hosts;
 	const names = hosts.map(({ host, differences }) => differences.some(({ aspect }) => aspect === 'certificate')
@@ -12485,13 +12492,13 @@ const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
 	const flag = (value) => (0,parse_unit/* quoteArgument */.on)(`--${peer_names/* ALLOWED_CN */.Dz}=${value}`);
 	return hosts.map((restored) => {
 		const { member, unit, differences } = restored;
-		const allowed = (0,read_unit/* settingsIn */.RV)(unit).value(peer_names/* ALLOWED_CN */.Dz);
+		const allowed = (0,read_unit/* settingsFromUnit */.u1)(unit).value(peer_names/* ALLOWED_CN */.Dz);
 		if (names.every((name) => (0,peer_names/* admitsName */.i4)(allowed, name)))
 			return restored;
-		const detail = `its unit differs: --${peer_names/* ALLOWED_CN */.Dz}: ${allowed} -> ${(0,peer_names/* allowing */.SL)(names)}`;
+		const detail = `its unit differs: --${peer_names/* ALLOWED_CN */.Dz}: ${allowed} -> ${(0,peer_names/* allowedCnValue */.Xm)(names)}`;
 		return {
 			...restored,
-			unit: unit.replace(flag(allowed), () => flag((0,peer_names/* allowing */.SL)(names))),
+			unit: unit.replace(flag(allowed), () => flag((0,peer_names/* allowedCnValue */.Xm)(names))),
 			differences: [...differences, { member: member.name, aspect: 'unit', removedBy: 'start', detail }],
 		};
 	});
@@ -12527,37 +12534,37 @@ const withNamesAdmitted = ({ certificates, layouts }, hosts) => {
 
 const refusalOfRestore = (findings) => (0,blocked/* blockedIfAny */.mV)('the snapshot cannot be restored now', findings);
 const withRestoreTarget = (situation, { version, token }) => {
-	const [{ observed }, desired] = [situation, (0,networks/* withSourcesKept */.Xh)(situation.desired, situation.observed)];
+	const [{ observed }, desired] = [situation, (0,networks/* withSourceAddressesKept */.gp)(situation.desired, situation.observed)];
 	const kept = (0,release_and_token/* withKeptFlags */.q6)((0,release_and_token/* withToken */.ub)(desired, desired.etcd.clusterToken || token), desired, observed);
 	return { ...situation, desired: { ...kept, release: { ...desired.release, version } } };
 };
-const planRestoredHosts = (situation, now) => withNamesAdmitted(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
+const planRestoredHosts = (situation, now) => withPeerNamesAllowed(situation.desired, situation.desired.members.map((member) => planRestoredHost(situation, member, now)));
 const preflightFindings = (situation, snapshot, now) => {
 	const { desired, observed } = situation;
 	const risks = (0,release_and_token/* blockNewRisks */.G6)((0,blocked/* blocked */.Z5)('', {}), { ...desired, operation: 'deploy' }, observed);
 	return [
 		...releaseFindings(desired.release.version, snapshot, observed.hosts.some(({ adopted }) => adopted)),
-		...limitFindings(situation, snapshot),
+		...stopAfterFindings(situation, snapshot),
 		...(0,release_and_token/* unknownFlagFindings */.z$)(desired, desired.release.version),
 		...(desired.layouts
 			? []
 			: [...(0,common_name/* peerNameFindings */.W8)(desired, observed), ...(0,common_name/* nameListFindings */.WK)(desired, desired)]),
-		...(risks.kind === 'blocked' && !(0,old_cluster/* begunRestore */.y0)(situation) ? risks.findings : []),
-		...((0,old_cluster/* begunRestore */.y0)(situation) ? [] : (0,v2_keys/* v2RestoreFindings */.Le)(desired, observed)),
+		...(risks.kind === 'blocked' && !(0,old_cluster/* uncommittedRestore */.On)(situation) ? risks.findings : []),
+		...((0,old_cluster/* uncommittedRestore */.On)(situation) ? [] : (0,v2_keys/* v2RestoreFindings */.Le)(desired, observed)),
 		...(0,networks/* networkFindings */.n)(desired, { ...observed, links: [] }),
 		...restoreHostFindings(situation, snapshot, now),
 		...certificateFindings(desired, planRestoredHosts(situation, now)),
 	];
 };
-const planRestore = (situation, proven, now) => {
+const planRestore = (situation, verified, now) => {
 	const { desired } = situation;
-	const { snapshot, contents } = proven;
+	const { snapshot, contents } = verified;
 	const hosts = planRestoredHosts(situation, now);
 	const refusal = refusalOfRestore([
-		...outsiderFindings(situation, proven.outsiders),
+		...outsiderFindings(situation, verified.outsiders),
 		...snapshotQuotaFindings(hosts, contents),
-		...emptySnapshotFindings(situation, proven),
-		...lockedOutFindings(situation, contents.access, proven.loginRefusal),
+		...emptySnapshotFindings(situation, verified),
+		...lockedOutFindings(situation, contents.access, verified.loginRefusal),
 	]);
 	if (refusal)
 		return refusal;
@@ -12565,7 +12572,7 @@ const planRestore = (situation, proven, now) => {
 	const isUnprepared = ({ member, host, differences }) => !(0,cluster_desired/* layoutOf */.aH)(desired, member).adopted && differences.length + (0,differences_differences/* directoryDifferences */.C6)(desired, host).length > 0;
 	const clusterId = (0,old_cluster/* oldClusterId */.Rk)(situation);
 	const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false;
-	const effects = clientEffects(proven.clients, situation.asked, isServing);
+	const effects = clientEffects(verified.clients, situation.asked, isServing);
 	const completesUpgrade = upgradeCompletedByRestore(situation, snapshot);
 	const plan = {
 		...readyRestorePlan(situation, hosts, {
@@ -12581,8 +12588,8 @@ const planRestore = (situation, proven, now) => {
 		...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
 		...(completesUpgrade && { completesUpgrade }),
 		...(effects.length > 0 && { clientEffects: effects }),
-		notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
-		warnings: restoreWarnings(situation, proven),
+		notes: [...lossNotes(situation, verified, now), ...inputNotes(situation, hosts)],
+		warnings: restoreWarnings(situation, verified),
 	};
 	return (0,empty_hosts/* blockEmptyHosts */.k)(plan, desired);
 };
@@ -12616,8 +12623,8 @@ const snapshotQuotaFindings = (hosts, { sizeInUseBytes, alarms }) => hosts
 const describeLossToEmptySnapshot = (situation, { snapshot, contents, goneKeys }) => contents.keys > 0 || goneKeys === 0 || (0,old_cluster/* hostsWithMember */.kq)(situation).length === 0
 	? undefined
 	: `${snapshot.name} has no keys, so the cluster would lose ${goneKeys ? `all of its ${(0,src_text/* count */.U9)(goneKeys, 'key')}` : 'all that it has'}`;
-const emptySnapshotFindings = (situation, proven) => {
-	const problem = ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, proven);
+const emptySnapshotFindings = (situation, verified) => {
+	const problem = ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, verified);
 	const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty';
 	return problem ? [{ kind: 'snapshot-empty', about: (0,plan/* aboutInput */.qj)('restore-from'), problem, next }] : [];
 };
@@ -12641,24 +12648,24 @@ const inputNotes = (situation, hosts) => {
 	const destroyed = (0,data_history/* firstDestroyedMember */.O)(situation.observed.hosts);
 	return [
 		...(0,plan_findings/* when */.z)(Boolean(destroyed?.unitText) && hosts.every(({ host }) => host.service.unit === undefined), `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`),
-		...(0,plan_findings/* when */.z)((0,old_cluster/* begunRestore */.y0)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
+		...(0,plan_findings/* when */.z)((0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined, 'an earlier restore was interrupted before it was committed: this one takes its place'),
 		...(0,plan_findings/* when */.z)(id !== '' && situation.asked.confirm === '', `the restore needs confirm: ${id}`),
 		...(0,plan_findings/* when */.z)(hosts.some(({ unit, host }) => unit === host.service.unit?.text), 'existing members keep their settings: only a deploy changes those'),
 		...(0,plan_findings/* when */.z)(hosts.some(({ hasOtherCa }) => hasOtherCa), 'the members keep their CA, which is not ca-cert: only a deploy changes it'),
 		'the cluster gets a new ID from a random token: update expect-cluster-id wherever it is set',
 	];
 };
-const restoreWarnings = (situation, proven) => {
-	const { snapshot, contents } = proven;
+const restoreWarnings = (situation, verified) => {
+	const { snapshot, contents } = verified;
 	const { release } = situation.desired;
 	const isClone = !contents.members.some((row) => isOnHosts(situation, row));
 	const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData);
 	return [
-		...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),
+		...[describeLossToEmptySnapshot(situation, verified) ?? []].flat(),
 		...(0,v2_keys/* v2RestoreWarnings */._m)(situation.observed),
 		...(0,plan_findings/* when */.z)(isClone, 'the snapshot comes from other hosts: this cluster will hold all their secrets, and applications that use it act on the same real systems; give a clone its own CA'),
 		...accessWarnings(situation.traces.flatMap(({ access }) => access ?? []), contents.access),
-		...leaseWarnings(proven.clients, situation.asked),
+		...leaseWarnings(verified.clients, situation.asked),
 		...(0,plan_findings/* when */.z)(!isClone && contents.members.some(({ peerUrls }) => peerUrls.length > 1), 'each restored member is listed with one peer URL, at its address in hosts: add the others with etcdctl member update'),
 		...(0,plan_findings/* when */.z)(contents.alarms.includes('NOSPACE'), 'the snapshot has the alarm NOSPACE: the new data is compacted and defragmented, and the alarm disarmed'),
 		...(0,plan_findings/* when */.z)(contents.alarms.includes('CORRUPT'), 'the snapshot has the alarm CORRUPT, which is disarmed: it may come from the member whose data was wrong'),
@@ -12707,28 +12714,37 @@ const stateBeforeRestore = (situation, name, { token, now }) => {
 
 
 
-const planRestOfRestore = (situation, record, now) => {
+const planResumedRestore = (situation, record, now) => {
 	const refusal = refusalOfRestore((0,old_cluster/* continuedIdentityFindings */.s5)(situation, record));
 	if (refusal)
 		return refusal;
 	const { desired } = situation;
 	const { clusterId, snapshot } = record;
-	const own = situation.traces.filter((trace) => trace.record?.token === record.token);
-	const closed = own.filter((trace) => (0,restore_record/* isRestoreUnfinished */.sz)(trace.record)).map(({ member }) => member);
-	const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done');
-	const hosts = planRestoredHosts(situation, now).filter(({ member }) => closed.includes(member.name));
+	const participants = situation.traces.filter((trace) => trace.record?.token === record.token);
+	const pending = participants
+		.filter((trace) => (0,restore_record/* isRestoreUnfinished */.sz)(trace.record))
+		.map(({ member }) => member);
+	const isDone = pending.length === 0 && participants.some((trace) => trace.record?.phase === 'done');
+	const hosts = planRestoredHosts(situation, now).filter(({ member }) => pending.includes(member.name));
 	const findings = isDone
 		? []
 		: [
-			...otherInputFindings(situation, record, closed),
+			...otherInputFindings(situation, record, pending),
 			...certificateFindings(desired, hosts),
 			...hosts.flatMap((one) => (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(one.member.name), keptUnitFindings(situation, one))),
 		];
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('an earlier restore must be finished first', { findings });
-	const opening = isDone ? [] : own.map(({ member }) => member);
+	const opening = isDone ? [] : participants.map(({ member }) => member);
 	const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name));
-	const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening };
+	const restore = {
+		sha256: snapshot.sha256,
+		unprepared: [],
+		building: [],
+		stopping: [],
+		closed: pending,
+		opening,
+	};
 	return {
 		...readyRestorePlan(situation, hosts, restore, missing.length === 0),
 		clusterId,
@@ -12742,7 +12758,7 @@ const planRestOfRestore = (situation, record, now) => {
 		],
 	};
 };
-const otherInputFindings = (situation, record, closed) => {
+const otherInputFindings = (situation, record, pending) => {
 	const otherInput = (input, problem) => ({
 		kind: 'restore-has-other-inputs',
 		about: (0,plan/* aboutInput */.qj)(input),
@@ -12751,8 +12767,8 @@ const otherInputFindings = (situation, record, closed) => {
 	});
 	const urlOf = (name) => situation.desired.members.find((member) => member.name === name)?.peerUrl;
 	const recorded = Object.entries(record.members).map(([name, url]) => `${name} at ${url}`);
-	const hasOtherHosts = closed.some((name) => urlOf(name) !== record.members[name]) ||
-		(0,old_cluster/* hostsWithMember */.kq)(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId);
+	const hasOtherHosts = pending.some((name) => urlOf(name) !== record.members[name]) ||
+		(0,old_cluster/* hostsWithMember */.kq)(situation).some(({ member, id }) => !pending.includes(member) && id !== record.clusterId);
 	const leases = record.revokesLeases ? 'revoke' : 'keep';
 	const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`;
 	return [
@@ -12772,23 +12788,23 @@ var client_files = __webpack_require__(85904);
 
 const clients_KUBERNETES = /^\/registry\/|^compact_rev_key$/;
 const APISIX = /^\/apisix\//;
-const OURS = /^etcd-deploy\//;
+const ETCD_DEPLOY = /^etcd-deploy\//;
 const PATRONI = /^(.{1,200}?)\/(?:(initialize|config|leader|failover|history|status|sync|failsafe|optime\/leader)|members\/[^/]+)$/s;
-const MAX_FOLDERS = 10_000;
+const MAX_PATRONI_SCOPES = 10_000;
 const clientCounter = () => {
 	const found = { hasKubernetes: false, hasApisix: false, hasOthers: false };
-	const namesByFolder = new Map();
+	const namesByScope = new Map();
 	const leased = (0,keys_keys/* lossCounter */.gC)();
-	const addToFolder = (key) => {
-		const [, folder, name = 'members'] = PATRONI.exec(key) ?? [];
-		if (!folder || (namesByFolder.size >= MAX_FOLDERS && !namesByFolder.has(folder)))
+	const addPatroniKey = (key) => {
+		const [, scope, name = 'members'] = PATRONI.exec(key) ?? [];
+		if (!scope || (namesByScope.size >= MAX_PATRONI_SCOPES && !namesByScope.has(scope)))
 			return false;
-		namesByFolder.set(folder, (namesByFolder.get(folder) ?? new Set()).add(name));
+		namesByScope.set(scope, (namesByScope.get(scope) ?? new Set()).add(name));
 		return true;
 	};
 	return {
 		add: (key, isLeased = false) => {
-			if (OURS.test(key))
+			if (ETCD_DEPLOY.test(key))
 				return;
 			if (isLeased)
 				leased.add(key, 'back');
@@ -12796,16 +12812,16 @@ const clientCounter = () => {
 				found.hasKubernetes = true;
 			else if (APISIX.test(key))
 				found.hasApisix = true;
-			else if (!addToFolder(key))
+			else if (!addPatroniKey(key))
 				found.hasOthers = true;
 		},
 		result: () => {
 			// Many programs have keys named `config` or `leader`, so these keys alone do not identify Patroni.
-			const scopes = [...namesByFolder].filter(([, names]) => names.has('initialize') && names.size > 1);
+			const scopes = [...namesByScope].filter(([, names]) => names.has('initialize') && names.size > 1);
 			return {
 				...found,
-				hasOthers: found.hasOthers || scopes.length < namesByFolder.size,
-				patroni: scopes.map(([folder]) => (0,keys_keys/* showKey */.Nh)(folder)).sort(),
+				hasOthers: found.hasOthers || scopes.length < namesByScope.size,
+				patroni: scopes.map(([scope]) => (0,keys_keys/* showKey */.Nh)(scope)).sort(),
 				leased: leased.result('').prefixes.map(({ prefix, back }) => ({ prefix, keys: back })),
 			};
 		},
@@ -13041,7 +13057,7 @@ const keepRestoreForReport = ({ progress }, record) => {
 };
 const continueRestore = async (situation, record) => {
 	const { run, desired } = situation;
-	const { plan } = await publishAndCheckApproval(situation, planRestOfRestore(situation, record, run.startedAt), record);
+	const { plan } = await publishAndCheckApproval(situation, planResumedRestore(situation, record, run.startedAt), record);
 	keepRestoreForReport(run, record);
 	if (desired.mode === 'do')
 		await carryOutRestore(situation, plan, { record });
@@ -13050,7 +13066,7 @@ const beginRestore = async (seen, choose) => {
 	const { run, sites } = seen;
 	refuseRestoreOnFindings(seen, ownershipFindings(seen));
 	refuseRestoreOnFindings(seen, (0,old_cluster/* identityFindings */.XN)(seen));
-	const begun = (0,old_cluster/* begunRestore */.y0)(seen);
+	const begun = (0,old_cluster/* uncommittedRestore */.On)(seen);
 	const pinned = begun && (0,old_cluster/* asksForSameRestore */.y1)(seen, begun) ? begun.snapshot : undefined;
 	const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned });
 	const token = (0,external_node_crypto_.randomBytes)(16).toString('hex');
@@ -13098,7 +13114,7 @@ const carryOutRestore = async (situation, plan, given) => {
 	const run = (0,run_run/* runFor */.PJ)(situation.run, { ...desired, health: { ...desired.health, expectClusterId } });
 	const work = {
 		...given,
-		hasBegun: (0,old_cluster/* begunRestore */.y0)(situation) !== undefined,
+		hasBegun: (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined,
 		formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
 	};
 	const end = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
@@ -13159,4 +13175,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -649,8 +649,8 @@ const describeInRepository = (request, inputs) => {
 	return { config: { ...old, text: addCluster({ ...old, text }, cluster, values, request.wave).text }, files };
 };
 
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/command-line/arguments.ts + 1 modules
 var command_line_arguments = __webpack_require__(31842);
 // EXTERNAL MODULE: ./src/inputs/looks-secret.ts
@@ -1075,7 +1075,7 @@ const askPaths = async ({ flags }, { root, cluster, ci, server, address, }, arou
 const checkKeysDir = (folder, workflowPath) => {
 	const project = /^(.+)\/\.\w+\/workflows$/.exec((0,git/* realPath */.Ye)((0,external_node_path_.dirname)(workflowPath)))?.[1];
 	const root = (0,git/* repositoryRoot */.Hn)(folder) ?? project;
-	if (root === undefined || !(0,places/* isWithin */.UO)((0,git/* realPath */.Ye)(folder), root))
+	if (root === undefined || !(0,paths/* isWithin */.UO)((0,git/* realPath */.Ye)(folder), root))
 		return;
 	throw new src_failure/* Failure */.HR({
 		what: `${folder} is inside the repository ${root}, where keys could be committed`,
@@ -1393,7 +1393,7 @@ var new_ca = __webpack_require__(9731);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(63161);
+var make_plan = __webpack_require__(79827);
 // EXTERNAL MODULE: ./src/plan/other-etcds/advice.ts
 var advice = __webpack_require__(92982);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -1470,7 +1470,7 @@ const otherEtcdServices = (hosts) => {
 			.filter(({ container, byHand }) => container === undefined && !byHand)
 			.map(({ unit }) => unit),
 		...dormantEtcd
-			.filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* findPlaces */.Ch)(etcd))
+			.filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && (0,found_start/* locationsOf */.Ue)(etcd))
 			.map(({ name }) => name),
 	]);
 	return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort();
@@ -1515,7 +1515,7 @@ const hostLine = (member, host, login) => {
 		address,
 		...(name === (0,cluster_member/* defaultMemberName */.f6)(address) ? [] : [`name=${name}`]),
 		...(target === (0,known_hosts/* formatTarget */.P4)({ ...login, host: address }) ? [] : [`ssh=${target}`]),
-		...((0,addresses/* addressWords */.SW)(found) === '' ? [] : [(0,addresses/* addressWords */.SW)(found)]),
+		...((0,addresses/* formatAddressOptions */.Qt)(found) === '' ? [] : [(0,addresses/* formatAddressOptions */.Qt)(found)]),
 	].join(' ');
 };
 const addressingOf = (member, unit, settings) => {
@@ -1676,7 +1676,7 @@ const detectClusterInputs = async (given, sessions, around) => {
 	const service = given['service-name'] ??
 		(isNamedByHost ? undefined : await chooseService(withGivenPorts(services, given, first), dialog));
 	const atService = {
-		...(service && (places/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
+		...(service && (paths/* SERVICE_NAME */.OX.test(service) ? { 'service-name': service } : portInputs(service, first))),
 		...given,
 	};
 	const running = await observe((index) => service ?? byHost[index]?.[0]);
@@ -1689,7 +1689,7 @@ const detectClusterInputs = async (given, sessions, around) => {
 	if (member === undefined)
 		return { isRunning: false, inputs: { hosts } };
 	const { inputs, gaps } = inputsForMembers(desired, observed.hosts, login);
-	dialog.print(`Found etcd as ${member.runBy ?? (0,places/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
+	dialog.print(`Found etcd as ${member.runBy ?? (0,paths/* unitName */.Cq)(sites[observed.hosts.indexOf(member)].layout)}.`);
 	if (gaps.length > 0)
 		dialog.print(['No input can describe this:', ...gaps].join('\n  - '));
 	const needed = { ...inputs, ...(services.length > 1 ? atService : given), hosts };
@@ -1710,14 +1710,14 @@ const servicesOn = (hosts) => [
 	]),
 ];
 const portInputs = (service, hosts) => {
-	const unit = (0,places/* unitName */.Cq)({ serviceName: service });
+	const unit = (0,paths/* unitName */.Cq)({ serviceName: service });
 	const [found] = hosts.flatMap(({ foreignEtcd, dormantEtcd = [] }) => [
 		...foreignEtcd.filter((etcd) => etcd.unit === unit),
 		...dormantEtcd.filter(({ name }) => name === unit),
 	]);
 	// The service that was observed is in neither list.
 	const settings = found ? (0,found_start/* startSettings */.Y_)(found) : hosts.map(settings_settings/* serviceSettings */.xw).find(Boolean);
-	const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* placesIn */.yN)(settings)) : [];
+	const [client, peer] = settings ? (0,advice/* presentPorts */._4)((0,found_start/* locationsFromSettings */.mf)(settings)) : [];
 	return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) };
 };
 const withGivenPorts = (services, given, hosts) => {
@@ -1735,7 +1735,7 @@ const chooseService = async (names, dialog) => {
 			if (!names.includes(name))
 				throw new src_failure/* Failure */.HR({
 					what: `the hosts have several etcd services: ${names.join(', ')}`,
-					next: `choose one (${names.every((one) => places/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
+					next: `choose one (${names.every((one) => paths/* SERVICE_NAME */.OX.test(one)) ? '--service-name' : '--peer-port'})`,
 				});
 		},
 	});
@@ -2102,4 +2102,4 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -384,17 +384,17 @@ const runInUrl = (env, giteaVersion = '') => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hc: function() { return /* binding */ inUrl; },
-/* harmony export */   O4: function() { return /* binding */ throughDetours; },
+/* harmony export */   LA: function() { return /* binding */ applyDetours; },
 /* harmony export */   Ow: function() { return /* binding */ isLoopbackAddress; },
-/* harmony export */   QK: function() { return /* binding */ hasAddressWords; },
-/* harmony export */   SW: function() { return /* binding */ addressWords; },
+/* harmony export */   PA: function() { return /* binding */ nonDefaultAddresses; },
+/* harmony export */   Qt: function() { return /* binding */ formatAddressOptions; },
 /* harmony export */   Wg: function() { return /* binding */ detoursTo; },
 /* harmony export */   Ws: function() { return /* binding */ LOOPBACK; },
-/* harmony export */   Yt: function() { return /* binding */ unusualAddresses; },
 /* harmony export */   Yu: function() { return /* binding */ bindAddresses; },
+/* harmony export */   cz: function() { return /* binding */ urlHost; },
 /* harmony export */   dG: function() { return /* binding */ allAddressesOf; },
-/* harmony export */   ek: function() { return /* binding */ standInAddress; },
+/* harmony export */   fm: function() { return /* binding */ substituteAddress; },
+/* harmony export */   fr: function() { return /* binding */ hasAddressOptions; },
 /* harmony export */   pX: function() { return /* binding */ withAddress; },
 /* harmony export */   q8: function() { return /* binding */ localAddress; },
 /* harmony export */   rI: function() { return /* binding */ EVERY_ADDRESS; },
@@ -405,37 +405,39 @@ const runInUrl = (env, giteaVersion = '') => {
 
 const LOOPBACK = '127.0.0.1';
 const EVERY_ADDRESS = '0.0.0.0';
-const inUrl = (address) => (address.includes(':') ? `[${address}]` : address);
-const withAddress = (url, address) => `${url.slice(0, url.indexOf('//'))}//${inUrl(address)}${url.slice(url.lastIndexOf(':'))}`;
+const urlHost = (address) => (address.includes(':') ? `[${address}]` : address);
+const withAddress = (url, address) => `${url.slice(0, url.indexOf('//'))}//${urlHost(address)}${url.slice(url.lastIndexOf(':'))}`;
 const peerAddressOf = ({ peerUrl }) => (0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .bareHost */ .n0)((0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .urlHostname */ .ry)(peerUrl));
-const bindable = (address) => (0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .isIpAddress */ .oX)(address) || address === 'localhost' ? address : EVERY_ADDRESS;
-const unusualAddresses = ({ address, listen, peer }) => ({
-	...(listen && listen.join() !== bindable(address) && { listen }),
+const bindAddressFor = (address) => (0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .isIpAddress */ .oX)(address) || address === 'localhost' ? address : EVERY_ADDRESS;
+const nonDefaultAddresses = ({ address, listen, peer }) => ({
+	...(listen && listen.join() !== bindAddressFor(address) && { listen }),
 	...(peer !== undefined && peer !== address && { peer }),
 });
-const addressWords = (member) => {
-	const { listen, peer } = unusualAddresses(member);
+const formatAddressOptions = (member) => {
+	const { listen, peer } = nonDefaultAddresses(member);
 	return [listen ? `listen=${listen.join('+')}` : [], peer ? `peer=${peer}` : []].flat().join(' ');
 };
-const hasAddressWords = ({ listen, peer }) => (listen ?? peer) !== undefined;
-const standInAddress = (member) => {
-	const { listen } = unusualAddresses(member);
+const hasAddressOptions = ({ listen, peer }) => (listen ?? peer) !== undefined;
+const substituteAddress = (member) => {
+	const { listen } = nonDefaultAddresses(member);
 	if (listen === undefined || listen.includes(member.address))
 		return undefined;
 	return listen.find((address) => !isLoopbackAddress(address));
 };
 const isLoopbackAddress = (address) => address === 'localhost' || address === '::1' || ((0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .isIpAddress */ .oX)(address) && address.startsWith('127.'));
 const localAddress = (member) => {
-	const standIn = standInAddress(member);
-	return standIn === undefined || standIn === EVERY_ADDRESS ? member.address : standIn;
+	const substitute = substituteAddress(member);
+	return substitute === undefined || substitute === EVERY_ADDRESS ? member.address : substitute;
 };
 const bindAddresses = (member) => {
-	const { listen = [bindable(member.address)], peer } = unusualAddresses(member);
-	const standIn = standInAddress(member);
-	const more = standIn === undefined || standIn === EVERY_ADDRESS ? [] : [LOOPBACK];
+	const { listen = [bindAddressFor(member.address)], peer } = nonDefaultAddresses(member);
+	const substitute = substituteAddress(member);
+	const loopback = substitute === undefined || substitute === EVERY_ADDRESS ? [] : [LOOPBACK];
 	return {
-		client: [...new Set([...listen, ...more])],
-		peer: peer === undefined ? [standIn ?? bindable(member.address), ...more] : [bindable(peer)],
+		client: [...new Set([...listen, ...loopback])],
+		peer: peer === undefined
+			? [substitute ?? bindAddressFor(member.address), ...loopback]
+			: [bindAddressFor(peer)],
 	};
 };
 const localUrl = (member, url) => (0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .bareHost */ .n0)((0,_member_js__WEBPACK_IMPORTED_MODULE_0__/* .urlHostname */ .ry)(url)) === member.address && localAddress(member) !== member.address
@@ -446,12 +448,12 @@ const allAddressesOf = (member) => {
 	return [...new Set([address, ...listen, peer, ...sources])].filter((one) => one !== EVERY_ADDRESS);
 };
 const detoursTo = (member) => {
-	const standIn = standInAddress(member);
-	if (standIn === undefined)
+	const substitute = substituteAddress(member);
+	if (substitute === undefined)
 		return {};
-	return { detours: [{ to: member.address, via: standIn === EVERY_ADDRESS ? LOOPBACK : standIn }] };
+	return { detours: [{ to: member.address, via: substitute === EVERY_ADDRESS ? LOOPBACK : substitute }] };
 };
-const throughDetours = (detours, address) => detours?.find(({ to }) => to === address)?.via ?? address;
+const applyDetours = (detours, address) => detours?.find(({ to }) => to === address)?.via ?? address;
 
 
 /***/ }),
@@ -466,11 +468,11 @@ const throughDetours = (detours, address) => detours?.find(({ to }) => to === ad
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 
-const LOGIN_MS = 5000;
+const MAX_LOGIN_MS = 5000;
 const withTimeToLogIn = (argv) => {
-	const msIn = (word = '') => Number.parseInt(word.slice(word.indexOf('=') + 1)) || 0;
-	const wanted = Math.min(LOGIN_MS, msIn(argv.find((word) => word.startsWith('--command-timeout='))));
-	return argv.map((word) => word.startsWith('--dial-timeout=') && msIn(word) < wanted ? `--dial-timeout=${wanted}ms` : word);
+	const parseMs = (arg = '') => Number.parseInt(arg.slice(arg.indexOf('=') + 1)) || 0;
+	const wanted = Math.min(MAX_LOGIN_MS, parseMs(argv.find((arg) => arg.startsWith('--command-timeout='))));
+	return argv.map((arg) => arg.startsWith('--dial-timeout=') && parseMs(arg) < wanted ? `--dial-timeout=${wanted}ms` : arg);
 };
 const commonNameOf = (pem) => {
 	try {
@@ -489,25 +491,25 @@ const commonNameOf = (pem) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $i: function() { return /* binding */ showName; },
+/* harmony export */   AU: function() { return /* binding */ hasClientsWithoutCn; },
+/* harmony export */   C8: function() { return /* binding */ grantsAccess; },
+/* harmony export */   CG: function() { return /* binding */ PERMISSION_TYPES; },
 /* harmony export */   Dl: function() { return /* binding */ ROOT; },
 /* harmony export */   F8: function() { return /* binding */ managesUsers; },
 /* harmony export */   Fp: function() { return /* binding */ permissionOf; },
-/* harmony export */   Iq: function() { return /* binding */ includesRight; },
-/* harmony export */   RH: function() { return /* binding */ describeRights; },
-/* harmony export */   c_: function() { return /* binding */ RIGHTS; },
 /* harmony export */   dV: function() { return /* binding */ roleOfUser; },
-/* harmony export */   lj: function() { return /* binding */ hasNamelessClients; }
+/* harmony export */   gH: function() { return /* binding */ describePermissions; }
 /* harmony export */ });
 /* harmony import */ var _keys_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(56447);
 
-const RIGHTS = ['read', 'write', 'readwrite'];
+const PERMISSION_TYPES = ['read', 'write', 'readwrite'];
 const ROOT = 'root';
 const roleOfUser = (name) => `etcd-deploy:${name}`;
 const managesUsers = (desired) => desired.users !== undefined || desired.authentication !== undefined;
-const hasNamelessClients = (desired) => desired.certificates.clients?.some(({ usesPassword }) => usesPassword) === true;
+const hasClientsWithoutCn = (desired) => desired.certificates.clients?.some(({ usesPassword }) => usesPassword) === true;
 const permissionOf = ({ right, prefix }) => ({ right, ...(0,_keys_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .prefixRange */ .EE)(prefix) });
-const includesRight = ({ right }, wanted) => right === wanted || right === 'readwrite';
-const describeRights = ({ isRoot, grants }) => isRoot
+const grantsAccess = ({ right }, wanted) => right === wanted || right === 'readwrite';
+const describePermissions = ({ isRoot, grants }) => isRoot
 	? 'the role root'
 	: grants
 		.map(({ right, prefix }) => `${right} on ${prefix === '' ? 'all keys' : (0,_keys_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .showPrefix */ .a0)(prefix)}`)
@@ -521,23 +523,23 @@ const showName = (name) => (0,_keys_keys_js__WEBPACK_IMPORTED_MODULE_0__/* .show
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   G7: function() { return /* binding */ setAsideFolderIn; },
-/* harmony export */   ei: function() { return /* binding */ timeSetAside; },
+/* harmony export */   UH: function() { return /* binding */ parseOldDataDirectory; },
+/* harmony export */   XQ: function() { return /* binding */ oldDataTime; },
 /* harmony export */   j6: function() { return /* binding */ databaseIn; },
 /* harmony export */   n2: function() { return /* binding */ formerPath; }
 /* harmony export */ });
-const ENDING = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/;
-const timeSetAside = (name) => {
-	const [, year, month, dayAndHour, minute, second] = ENDING.exec(name) ?? [];
+const OLD_DATA_SUFFIX = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/;
+const oldDataTime = (name) => {
+	const [, year, month, dayAndHour, minute, second] = OLD_DATA_SUFFIX.exec(name) ?? [];
 	const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`;
 	return year === undefined || Number.isNaN(Date.parse(time)) ? '' : time;
 };
-const formerPath = (path) => path.replace(ENDING, '');
+const formerPath = (path) => path.replace(OLD_DATA_SUFFIX, '');
 const DATABASE = '/snap/db';
-const databaseIn = (folder) => `${folder}${DATABASE}`;
-const setAsideFolderIn = (text) => {
-	const folder = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text;
-	return timeSetAside(folder) === '' ? '' : folder;
+const databaseIn = (directory) => `${directory}${DATABASE}`;
+const parseOldDataDirectory = (text) => {
+	const directory = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text;
+	return oldDataTime(directory) === '' ? '' : directory;
 };
 
 
@@ -631,9 +633,9 @@ const candidateSnapshotNames = (name) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   ER: function() { return /* binding */ desiredFor; },
+/* harmony export */   Jr: function() { return /* binding */ requestedFlagValues; },
 /* harmony export */   K$: function() { return /* binding */ describeCluster; },
 /* harmony export */   KB: function() { return /* binding */ stayingAndLeavingMembers; },
-/* harmony export */   Om: function() { return /* binding */ valuesAskedFor; },
 /* harmony export */   U7: function() { return /* binding */ withMembersReplaced; },
 /* harmony export */   aH: function() { return /* binding */ layoutOf; },
 /* harmony export */   fe: function() { return /* binding */ KEPT_INPUTS; },
@@ -646,7 +648,7 @@ const candidateSnapshotNames = (name) => {
 
 
 const lastFlag = (flags, name) => flags.findLast((flag) => flag.name === name)?.value;
-const valuesAskedFor = ({ args, inherited }, flag) => (inherited ?? [{ flags: [] }]).flatMap(({ flags }) => lastFlag([...flags, ...args], flag) ?? []);
+const requestedFlagValues = ({ args, inherited }, flag) => (inherited ?? [{ flags: [] }]).flatMap(({ flags }) => lastFlag([...flags, ...args], flag) ?? []);
 const DEFAULT_KEEP = 5;
 const KEPT_INPUTS = [
 	'bin-dir',
@@ -715,11 +717,11 @@ const describeSkew = (ms) => `${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_0__/
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   s: function() { return /* binding */ assignmentsIn; }
+/* harmony export */   F: function() { return /* binding */ parseEnvironmentFile; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
 
-const assignmentsIn = (text, file) => {
+const parseEnvironmentFile = (text, file) => {
 	const found = [];
 	const lineAt = lineCounter(text);
 	let at = offsetAfterMatch(BLANK, text, 0);
@@ -730,7 +732,7 @@ const assignmentsIn = (text, file) => {
 		if (end > at || text[equals] !== '=')
 			at = Math.max(end, equals);
 		else {
-			const value = valueAt(text, equals + 1);
+			const value = parseValueAt(text, equals + 1);
 			const source = `${file}, line ${lineAt(start)}`;
 			// systemd does not skip a byte order mark: it becomes part of the first name.
 			found.push({ name: (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(text.slice(start, equals), SPACES), value: value.text, source });
@@ -752,7 +754,7 @@ const offsetAfterMatch = (pattern, text, at) => {
 	pattern.lastIndex = at;
 	return pattern.test(text) ? pattern.lastIndex : at;
 };
-const valueAt = (text, from) => {
+const parseValueAt = (text, from) => {
 	const pieces = [];
 	let at = offsetAfterMatch(SPACE, text, from);
 	while (text[at] === '"' || text[at] === "'") {
@@ -798,7 +800,7 @@ const startsProxy = ([, first = '', second = '']) => ['gateway', 'grpc-proxy'].i
 
 /***/ }),
 
-/***/ 80945:
+/***/ 69854:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
@@ -831,14 +833,14 @@ const changedByTimes = (file, directory, start) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $: function() { return /* binding */ groupBy; }
 /* harmony export */ });
-const groupBy = (things, keyOf) => {
+const groupBy = (items, keyOf) => {
 	const groups = new Map();
-	for (const thing of things) {
-		const group = groups.get(keyOf(thing));
+	for (const item of items) {
+		const group = groups.get(keyOf(item));
 		if (group === undefined)
-			groups.set(keyOf(thing), [thing]);
+			groups.set(keyOf(item), [item]);
 		else
-			group.push(thing);
+			group.push(item);
 	}
 	return [...groups.values()];
 };
@@ -892,7 +894,7 @@ const showPrefix = (prefix) => showKey(prefixRange(prefix).from);
 const OTHER_KEYS = 'other keys';
 const MAX_COUNTED_PREFIXES = 10_000;
 const MAX_SHOWN_PREFIXES = 20;
-const folderOfKey = (key) => key
+const keyDirectory = (key) => key
 	.slice(0, MAX_SHOWN_BYTES)
 	.split('/', key.startsWith('/') ? 4 : 3)
 	.slice(0, -1)
@@ -902,18 +904,18 @@ const sumLossCounts = (rows) => {
 	return { gone: sum('gone'), older: sum('older'), back: sum('back') };
 };
 const lossCounter = () => {
-	const byFolder = new Map();
+	const byDirectory = new Map();
 	return {
 		add: (key, kind) => {
-			const own = folderOfKey(key);
-			const folder = byFolder.has(own) || byFolder.size < MAX_COUNTED_PREFIXES ? own : '';
-			const counts = byFolder.get(folder) ?? { gone: 0, older: 0, back: 0 };
+			const keyDir = keyDirectory(key);
+			const directory = byDirectory.has(keyDir) || byDirectory.size < MAX_COUNTED_PREFIXES ? keyDir : '';
+			const counts = byDirectory.get(directory) ?? { gone: 0, older: 0, back: 0 };
 			counts[kind]++;
-			byFolder.set(folder, counts);
+			byDirectory.set(directory, counts);
 		},
 		result: (liveRevision) => {
 			const size = ({ gone, older, back }) => gone + older + back;
-			const rows = [...byFolder].map(([folder, counts]) => ({ prefix: showKey(folder), ...counts }));
+			const rows = [...byDirectory].map(([directory, counts]) => ({ prefix: showKey(directory), ...counts }));
 			const named = rows.filter(({ prefix }) => prefix !== '').sort((a, b) => size(b) - size(a));
 			const shown = named.slice(0, MAX_SHOWN_PREFIXES - 1);
 			const rest = rows.filter((row) => !shown.includes(row));
@@ -950,17 +952,17 @@ const NO_KEYS = { count: 0, names: [] };
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   o: function() { return /* binding */ prefixesInQuestion; },
-/* harmony export */   u: function() { return /* binding */ settlePrefixes; }
+/* harmony export */   O: function() { return /* binding */ candidatePrefixes; },
+/* harmony export */   z: function() { return /* binding */ resolvePrefixes; }
 /* harmony export */ });
-const prefixesInQuestion = (lines) => [
+const candidatePrefixes = (lines) => [
 	...new Set(lines.flatMap(({ line, readings }) => [line, ...readings.flatMap(({ prefixes }) => prefixes)])),
 ];
 const resolveAmbiguousLine = ({ line, readings }, hasKeys) => {
 	const all = [{ prefixes: [line], fit: 'plain' }, ...readings];
 	const [first, ...others] = all.filter(({ prefixes }) => prefixes.every(hasKeys));
 	if (first !== undefined && first.fit !== 'unlikely') {
-		// The beginning of a prefix matches whenever the prefix does, so its keys say nothing.
+		// A shorter form of a prefix matches whenever the prefix does, so its keys are no evidence.
 		const rival = others.find(({ prefixes }) => prefixes.some((one) => !first.prefixes[0].startsWith(one)));
 		return rival ? { line, bothMatch: true, narrow: first.prefixes, wide: rival.prefixes } : first;
 	}
@@ -968,15 +970,15 @@ const resolveAmbiguousLine = ({ line, readings }, hasKeys) => {
 	const wider = all.slice(all.indexOf(usual) + 1).findLast(({ prefixes }) => prefixes.some(hasKeys));
 	return wider ? { line, bothMatch: false, narrow: usual.prefixes, wide: wider.prefixes } : usual;
 };
-const settlePrefixes = (keys, unclear, hasKeys) => {
+const resolvePrefixes = (keys, unclear, hasKeys) => {
 	const lines = new Set(unclear.map(({ line }) => line));
-	const settled = unclear.map((line) => resolveAmbiguousLine(line, hasKeys));
+	const resolved = unclear.map((line) => resolveAmbiguousLine(line, hasKeys));
 	return {
 		prefixes: [
 			...keys.filter((key) => !lines.has(key)),
-			...settled.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
+			...resolved.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
 		],
-		questions: settled.filter((one) => 'line' in one),
+		questions: resolved.filter((one) => 'line' in one),
 	};
 };
 
@@ -1058,42 +1060,42 @@ const keepsOtherLayout = ({ ownLayout }, { adopted, runBy }) => runBy !== undefi
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Q: function() { return /* binding */ clusterNamed; },
-/* harmony export */   a: function() { return /* binding */ hasDowngradeNote; }
+/* harmony export */   x: function() { return /* binding */ hasDowngradeMarker; }
 /* harmony export */ });
-const hasDowngradeNote = (hosts) => hosts.some(({ downgradeNote }) => downgradeNote);
+const hasDowngradeMarker = (hosts) => hosts.some(({ downgradeNote }) => downgradeNote);
 const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unknown id' : `cluster ${id}`;
 
 
 /***/ }),
 
-/***/ 48864:
+/***/ 5778:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   A$: function() { return /* binding */ withoutTrailingSlashes; },
 /* harmony export */   Cq: function() { return /* binding */ unitName; },
-/* harmony export */   F9: function() { return /* binding */ walFolder; },
 /* harmony export */   GQ: function() { return /* binding */ UNVERIFIED_TLS; },
 /* harmony export */   GU: function() { return /* binding */ logDirectory; },
-/* harmony export */   Hj: function() { return /* binding */ withoutEndingSlashes; },
 /* harmony export */   Kw: function() { return /* binding */ hasForeignDirectories; },
+/* harmony export */   Mq: function() { return /* binding */ SCRATCH_DIR_PREFIX; },
 /* harmony export */   OX: function() { return /* binding */ SERVICE_NAME; },
 /* harmony export */   Ou: function() { return /* binding */ toolPath; },
 /* harmony export */   Pc: function() { return /* binding */ dataDirOnHost; },
 /* harmony export */   Tz: function() { return /* binding */ addedTlsDir; },
 /* harmony export */   UO: function() { return /* binding */ isWithin; },
-/* harmony export */   Zc: function() { return /* binding */ SCRATCH; },
+/* harmony export */   _: function() { return /* binding */ RELEASE_STORE; },
 /* harmony export */   _c: function() { return /* binding */ unitPath; },
 /* harmony export */   "do": function() { return /* binding */ releaseName; },
 /* harmony export */   e$: function() { return /* binding */ STATE_DIR; },
 /* harmony export */   e6: function() { return /* binding */ adoptedBinDir; },
-/* harmony export */   er: function() { return /* binding */ STORE; },
+/* harmony export */   f$: function() { return /* binding */ downgradeMarkerPath; },
+/* harmony export */   gN: function() { return /* binding */ parentOf; },
+/* harmony export */   iE: function() { return /* binding */ walDirFlag; },
 /* harmony export */   iI: function() { return /* binding */ bootstrapMarkerPath; },
 /* harmony export */   kT: function() { return /* binding */ tlsFilePaths; },
-/* harmony export */   lx: function() { return /* binding */ downgradeNotePath; },
-/* harmony export */   uQ: function() { return /* binding */ USUAL_PEER_PORT; },
+/* harmony export */   ll: function() { return /* binding */ DEFAULT_PEER_PORT; },
 /* harmony export */   vC: function() { return /* binding */ UNIT_DIR; },
 /* harmony export */   wc: function() { return /* binding */ UNIT_HEADING; },
-/* harmony export */   yS: function() { return /* binding */ folderOf; },
 /* harmony export */   zY: function() { return /* binding */ overridePaths; }
 /* harmony export */ });
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48992);
@@ -1101,7 +1103,7 @@ const clusterNamed = (id) => id === undefined || id === '' ? 'a cluster of unkno
 const UNIT_DIR = '/etc/systemd/system';
 const UNIT_HEADING = '# Written by etcd-deploy, which replaces changes made here: change its inputs instead.';
 const STATE_DIR = '/var/lib/etcd-deploy';
-const STORE = '.etcd';
+const RELEASE_STORE = '.etcd';
 const SERVICE_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/;
 const unitName = ({ serviceName }) => `${serviceName}.service`;
 const unitPath = (layout, unitDir = UNIT_DIR) => `${unitDir}/${unitName(layout)}`;
@@ -1113,11 +1115,11 @@ const overridePaths = (layout, unitDir = UNIT_DIR) => ({
 	config: `${unitPath(layout, unitDir)}.d/zz-etcd-deploy.yml`,
 });
 const toolPath = ({ binDir, adopted }, tool) => adopted && tool === 'etcd' ? adopted.program : `${binDir}/${tool}`;
-const walFolder = ({ walDir, adopted, isLogInWalDir, }) => walDir === '' || adopted || isLogInWalDir ? walDir : `${walDir}/wal`;
-const logDirectory = (layout) => walFolder(layout) || `${layout.dataDir}/member/wal`;
+const walDirFlag = ({ walDir, adopted, isLogInWalDir, }) => walDir === '' || adopted || isLogInWalDir ? walDir : `${walDir}/wal`;
+const logDirectory = (layout) => walDirFlag(layout) || `${layout.dataDir}/member/wal`;
 const hasForeignDirectories = (layout) => layout.adopted !== undefined || layout.inheritsDirectories === true;
 const bootstrapMarkerPath = (serviceName) => `${STATE_DIR}/${serviceName}/bootstrap`;
-const downgradeNotePath = (serviceName) => `${STATE_DIR}/${serviceName}/downgrade`;
+const downgradeMarkerPath = (serviceName) => `${STATE_DIR}/${serviceName}/downgrade`;
 const tlsFilePaths = ({ caDir, adopted, }) => {
 	if (adopted) {
 		const paths = Object.entries(adopted.files).map(([role, { path }]) => [role, path]);
@@ -1133,13 +1135,13 @@ const tlsFilePaths = ({ caDir, adopted, }) => {
 	};
 };
 const releaseName = (version, sha256) => `v${version}-${sha256.slice(0, 12)}`;
-const SCRATCH = '/var/lib/.etcd-deploy-judge';
-const withoutEndingSlashes = (path) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(path, /\//);
+const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge';
+const withoutTrailingSlashes = (path) => (0,_text_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTail */ .fj)(path, /\//);
 const isWithin = (path, directory) => path === directory || path.startsWith(`${directory}/`);
-const folderOf = (path) => path.slice(0, path.lastIndexOf('/'));
+const parentOf = (path) => path.slice(0, path.lastIndexOf('/'));
 const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', isUnverified: true };
 const dataDirOnHost = ({ process, dataDir }) => process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir;
-const USUAL_PEER_PORT = 2380;
+const DEFAULT_PEER_PORT = 2380;
 
 
 /***/ }),
@@ -1158,15 +1160,15 @@ const USUAL_PEER_PORT = 2380;
 /* harmony export */   Rq: function() { return /* binding */ ONLY_MEMBER_ENTRY; },
 /* harmony export */   W3: function() { return /* binding */ RESTARTED_ENTRY; },
 /* harmony export */   Wq: function() { return /* binding */ ROLLED_BACK_ENTRY; },
-/* harmony export */   b3: function() { return /* binding */ rolledEntry; },
 /* harmony export */   go: function() { return /* binding */ RESTORE_CANCELLED_ENTRY; },
 /* harmony export */   i_: function() { return /* binding */ ROLL_BACK_SETTINGS; },
+/* harmony export */   kM: function() { return /* binding */ rolloutEntry; },
 /* harmony export */   kX: function() { return /* binding */ SETTINGS_ENDED_ENTRY; },
 /* harmony export */   lP: function() { return /* binding */ JOINED_ENTRY; },
 /* harmony export */   m7: function() { return /* binding */ STARTED_AFTER_MOVE_ENTRY; },
 /* harmony export */   nR: function() { return /* binding */ ACCEPT_CRASH; },
+/* harmony export */   nX: function() { return /* binding */ ROLLOUT_ENTRY; },
 /* harmony export */   sI: function() { return /* binding */ REBOOTED_ENTRY; },
-/* harmony export */   sh: function() { return /* binding */ ROLLED_ENTRY; },
 /* harmony export */   xN: function() { return /* binding */ describeCrashes; },
 /* harmony export */   xo: function() { return /* binding */ BOOTSTRAPPED_ENTRY; }
 /* harmony export */ });
@@ -1176,7 +1178,7 @@ const USUAL_PEER_PORT = 2380;
 
 
 
-const ROLLED_ENTRY = 'rolled, serves';
+const ROLLOUT_ENTRY = 'rolled, serves';
 const RESTARTED_ENTRY = 'restarted, and healthy again';
 const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,';
 const JOINED_ENTRY = 'joined the cluster';
@@ -1191,7 +1193,7 @@ const ALARM_DISARMED_ENTRY = 'alarm NOSPACE disarmed';
 const JOINS_ROLLOUT_ENTRY = 'joins during a staged rollout';
 const SETTINGS_ENDED_ENTRY = 'staged settings ended';
 const ENTRIES_AFTER_STOP = [
-	ROLLED_ENTRY,
+	ROLLOUT_ENTRY,
 	RESTARTED_ENTRY,
 	BOOTSTRAPPED_ENTRY,
 	JOINED_ENTRY,
@@ -1202,7 +1204,7 @@ const ENTRIES_AFTER_STOP = [
 	RESTORE_CANCELLED_ENTRY,
 	ONLY_MEMBER_ENTRY,
 ];
-const rolledEntry = (version, changes) => `${ROLLED_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`;
+const rolloutEntry = (version, changes) => `${ROLLOUT_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`;
 const ACCEPT_CRASH = { ...(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('restart'), isFirst: true };
 const ROLL_BACK_SETTINGS = 'giving the changed settings their previous values';
 const rollBackVersion = (previous) => `setting version to ${previous ?? 'the previous release'}`;
@@ -1268,9 +1270,9 @@ const CLUSTER_CONDITIONS = [
 /* harmony export */   CJ: function() { return /* binding */ describeUnfinishedTurn; },
 /* harmony export */   O1: function() { return /* binding */ canAdvanceTurn; },
 /* harmony export */   ju: function() { return /* binding */ waitsForHook; },
-/* harmony export */   s6: function() { return /* binding */ TURN_ACTS; }
+/* harmony export */   w: function() { return /* binding */ TURN_ACTIONS; }
 /* harmony export */ });
-const TURN_ACTS = ['roll', 'restart', 'reboot', 'defragment', 'join', 'remove', 'move'];
+const TURN_ACTIONS = ['roll', 'restart', 'reboot', 'defragment', 'join', 'remove', 'move'];
 const waitsForHook = ({ act, mayBeDrained }) => mayBeDrained && act !== 'remove';
 const canAdvanceTurn = (turn, hasAfterHook) => hasAfterHook || turn.needsSoak || !waitsForHook(turn);
 const describeUnfinishedTurn = (turn) => {
@@ -1290,14 +1292,14 @@ const describeUnfinishedTurn = (turn) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Bw: function() { return /* binding */ isNearQuota; },
 /* harmony export */   Ko: function() { return /* binding */ inMebibytes; },
+/* harmony export */   Py: function() { return /* binding */ MIN_DEFRAG_THRESHOLD; },
 /* harmony export */   Q$: function() { return /* binding */ shortSize; },
 /* harmony export */   QR: function() { return /* binding */ spaceForSnapshot; },
+/* harmony export */   WZ: function() { return /* binding */ MIN_UNUSED_SHARE; },
 /* harmony export */   Zn: function() { return /* binding */ spaceForDefragment; },
 /* harmony export */   eH: function() { return /* binding */ timeForDatabase; },
-/* harmony export */   fj: function() { return /* binding */ ANY_GAIN_SHARE; },
 /* harmony export */   iR: function() { return /* binding */ timeForBytes; },
 /* harmony export */   kM: function() { return /* binding */ spaceForScratch; },
-/* harmony export */   zt: function() { return /* binding */ ANY_GAIN; },
 /* harmony export */   zx: function() { return /* binding */ NEAR_QUOTA_ADVICE; }
 /* harmony export */ });
 const MIN_MS = 60_000;
@@ -1310,8 +1312,8 @@ const NEAR_QUOTA_ADVICE = {
 	next: 'run the diagnose operation, which shows what fills it and how to free that, or deploy with a larger --quota-backend-bytes in etcd-args',
 	setsFlags: ['quota-backend-bytes'],
 };
-const ANY_GAIN_SHARE = 0.1;
-const ANY_GAIN = `${100 * ANY_GAIN_SHARE}% 1MiB`;
+const MIN_UNUSED_SHARE = 0.1;
+const MIN_DEFRAG_THRESHOLD = `${100 * MIN_UNUSED_SHARE}% 1MiB`;
 const MIB = 1024 * 1024;
 const inMebibytes = (bytes) => `${(bytes / MIB).toFixed(1)} MiB`;
 const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
@@ -1396,6 +1398,7 @@ const parseAlarm = (text) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   MH: function() { return /* binding */ CANNOT_BE_CHECKED; },
 /* harmony export */   Ne: function() { return /* binding */ isLockedOut; },
 /* harmony export */   Ny: function() { return /* binding */ NO_ALARM_LIST; },
 /* harmony export */   Tu: function() { return /* binding */ countVoters; },
@@ -1403,7 +1406,6 @@ const parseAlarm = (text) => {
 /* harmony export */   dz: function() { return /* binding */ authenticationRefusal; },
 /* harmony export */   e2: function() { return /* binding */ stepOnAuthenticationError; },
 /* harmony export */   jX: function() { return /* binding */ authenticationAdvice; },
-/* harmony export */   o6: function() { return /* binding */ CANNOT_BE_JUDGED; },
 /* harmony export */   ro: function() { return /* binding */ DEADLINE_EXCEEDED; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
@@ -1432,7 +1434,7 @@ const authenticationRefusal = (text) => {
 	}
 	return undefined;
 };
-const CANNOT_BE_JUDGED = 'the cluster cannot be checked, because its authentication rejects this action';
+const CANNOT_BE_CHECKED = 'the cluster cannot be checked, because its authentication rejects this action';
 const isLockedOut = (text) => ['no-user', 'no-name', 'password'].includes(authenticationRefusal(text)?.cause ?? '');
 const IF_LOST = '(if that is lost: docs/authentication.md#a-lost-password)';
 const LOG_IN = `set etcd-user and etcd-password to a user with the role root and its password ${IF_LOST}`;
@@ -1498,15 +1500,15 @@ const SAMPLES_FOR_P99 = 100;
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $m: function() { return /* binding */ DIVERGED_NEXT; },
 /* harmony export */   A0: function() { return /* binding */ groupMembersByHash; },
+/* harmony export */   CK: function() { return /* binding */ FAST_HASH_BYTES; },
 /* harmony export */   FG: function() { return /* binding */ hashPaceFor; },
-/* harmony export */   Q5: function() { return /* binding */ judgeHashes; },
+/* harmony export */   Ii: function() { return /* binding */ evaluateHashes; },
 /* harmony export */   SB: function() { return /* binding */ describeDivergence; },
 /* harmony export */   TL: function() { return /* binding */ DIVERGED; },
+/* harmony export */   WS: function() { return /* binding */ findDivergence; },
 /* harmony export */   cc: function() { return /* binding */ lowestRevision; },
-/* harmony export */   g9: function() { return /* binding */ divergenceIn; },
-/* harmony export */   gz: function() { return /* binding */ HASHED_BYTES; },
+/* harmony export */   jf: function() { return /* binding */ queryAtHashPace; },
 /* harmony export */   kP: function() { return /* binding */ suggestsDivergence; },
-/* harmony export */   mk: function() { return /* binding */ askAtHashPace; },
 /* harmony export */   oJ: function() { return /* binding */ DIVERGED_STEP; },
 /* harmony export */   se: function() { return /* binding */ highestRevision; }
 /* harmony export */ });
@@ -1517,8 +1519,8 @@ const DIVERGED_NEXT = 'do not restart, remove or replace any member: take a snap
 	'docs/troubleshooting.md, "The members hold different data", shows how';
 const DIVERGED_STEP = { next: DIVERGED_NEXT, nextRun: null };
 const describeDivergence = ({ sides }) => sides.map(({ members, holds }) => `${joinNames(members)} ${holds}`).join(', ');
-const suggestsDivergence = (round) => divergenceIn([round, round]) !== undefined;
-const divergenceIn = (rounds) => divergenceByRevision(rounds) ?? divergenceByLog(rounds);
+const suggestsDivergence = (round) => findDivergence([round, round]) !== undefined;
+const findDivergence = (rounds) => divergenceByRevision(rounds) ?? divergenceByLog(rounds);
 const divergenceByRevision = (rounds) => {
 	const names = sampledNames(rounds);
 	const differ = (a, b) => fallsBehind(rounds, a, b) || fallsBehind(rounds, b, a);
@@ -1576,19 +1578,19 @@ const divergenceByLog = (rounds) => {
 	};
 };
 const joinNames = (names) => names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-const HASHED_BYTES = 128 * 1024 * 1024;
-const hashPaceFor = (statuses) => statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= HASHED_BYTES)
+const FAST_HASH_BYTES = 128 * 1024 * 1024;
+const hashPaceFor = (statuses) => statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= FAST_HASH_BYTES)
 	? 'together'
 	: 'one by one';
-const askAtHashPace = async (members, pace, ask) => {
+const queryAtHashPace = async (members, pace, query) => {
 	if (pace === 'together')
-		return ask(members);
+		return query(members);
 	const answers = [];
 	for (const member of members)
-		answers.push(...(await ask([member])));
+		answers.push(...(await query([member])));
 	return answers;
 };
-const judgeHashes = (hashes, revision) => {
+const evaluateHashes = (hashes, revision) => {
 	const versions = (0,_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(hashes, ({ version }) => version);
 	const comparable = versions.flatMap((group) => (0,_group_by_js__WEBPACK_IMPORTED_MODULE_0__/* .groupBy */ .$)(group, ({ compactRevision }) => compactRevision));
 	const split = comparable
@@ -1635,14 +1637,14 @@ const DEAD_LINK_ADVICE = 'search its journal for "dial", then check firewalls an
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Hw: function() { return /* binding */ OLD_MEMBERS_ADVICE; },
 /* harmony export */   Jf: function() { return /* binding */ canLoseMembers; },
 /* harmony export */   Od: function() { return /* binding */ sameMembers; },
 /* harmony export */   PX: function() { return /* binding */ judgeRaftAgreement; },
+/* harmony export */   Pi: function() { return /* binding */ OUTDATED_LIST_ADVICE; },
 /* harmony export */   Qt: function() { return /* binding */ raftMembersOf; },
-/* harmony export */   RK: function() { return /* binding */ OLD_MEMBERS_STEP; },
 /* harmony export */   XQ: function() { return /* binding */ sameRaftMembers; },
 /* harmony export */   bb: function() { return /* binding */ findRaftMismatch; },
+/* harmony export */   dk: function() { return /* binding */ OUTDATED_LIST_STEP; },
 /* harmony export */   ds: function() { return /* binding */ mostCompleteList; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
@@ -1676,8 +1678,8 @@ const findRaftMismatch = (member, seen, listed) => {
 		return undefined;
 	return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' };
 };
-const OLD_MEMBERS_ADVICE = 'run deploy, which repairs it; until then, do not restart, add or remove any member';
-const OLD_MEMBERS_STEP = { next: OLD_MEMBERS_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy') };
+const OUTDATED_LIST_ADVICE = 'run deploy, which repairs it; until then, do not restart, add or remove any member';
+const OUTDATED_LIST_STEP = { next: OUTDATED_LIST_ADVICE, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .runOf */ .ng)('deploy') };
 const describeRaftMismatch = (now, listed) => {
 	const joinNames = (rows) => rows.map(({ name, id }) => name || id).join(' and ');
 	const known = [...now.voters, ...now.learners];
@@ -1843,7 +1845,7 @@ const listChecks = ({ operation, verdict, failure, timings }) => [
 		suite: 'endpoints',
 		name: endpoint,
 		ms: tookMs,
-		faults: healthy ? [] : [error],
+		failures: healthy ? [] : [error],
 	})),
 	...(verdict === undefined
 		? []
@@ -1851,25 +1853,25 @@ const listChecks = ({ operation, verdict, failure, timings }) => [
 			{
 				suite: 'cluster',
 				name: 'is healthy',
-				faults: (0,health_verdict/* problemTexts */.iy)(verdict.problems),
+				failures: (0,health_verdict/* problemTexts */.iy)(verdict.problems),
 			},
 		]),
 	{
 		suite: 'run',
 		name: operation,
 		ms: timings.reduce((sum, { ms }) => sum + ms, 0),
-		faults: failure === undefined ? [] : (0,src_failure/* failureLines */.w7)(failure),
+		failures: failure === undefined ? [] : (0,src_failure/* failureLines */.w7)(failure),
 	},
 ];
-const isFailedCheck = ({ faults }) => faults.length > 0;
+const isFailedCheck = ({ failures }) => failures.length > 0;
 const renderTestcase = (check) => {
-	const { suite, name, ms, faults } = check;
+	const { suite, name, ms, failures } = check;
 	const time = ms === undefined ? {} : { time: (ms / 1000).toFixed(3) };
 	const start = `    <testcase${xmlAttributes({ classname: `etcd-deploy.${suite}`, name, ...time })}`;
 	return isFailedCheck(check)
 		? [
 			`${start}>`,
-			`      <failure${xmlAttributes({ message: faults[0] ?? '' })}>${escapeXml(faults.join('\n'))}</failure>`,
+			`      <failure${xmlAttributes({ message: failures[0] ?? '' })}>${escapeXml(failures.join('\n'))}</failure>`,
 			'    </testcase>',
 		]
 		: [`${start}/>`];
@@ -2092,7 +2094,7 @@ const isApprovalSpent = (operation, { begunStages = [], roll }) => {
 	return roll.reverted === undefined && roll.untouched.length < first.items.length;
 };
 const planInstead = (operation, advised) => (advised.set?.['operation'] ?? operation) === operation
-	? { ...advised, set: { ...advised.set, operation: (0,operations/* operationWord */.MW)({ operation, mode: 'plan' }) } }
+	? { ...advised, set: { ...advised.set, operation: (0,operations/* operationName */.Xn)({ operation, mode: 'plan' }) } }
 	: advised;
 const NEW_PULL_REQUEST = 'open a pull request that edits the cluster file, wait for its plan comment, have a second person approve it, and merge it';
 const withNewPlanAdvised = (operation, error, how) => {
@@ -2149,8 +2151,8 @@ const clusterNames = ({ read, cluster, file }) => {
 const describeTarget = (inputs) => {
 	const { read } = inputs;
 	const [kind, given] = [read('notify'), read('operation')];
-	const word = (0,operations/* isOperationWord */.kI)(given)
-		? (0,operations/* operationWord */.MW)((0,operations/* operationAndMode */.SQ)(given, read('restore-keys') !== ''))
+	const word = (0,operations/* isOperationName */.F)(given)
+		? (0,operations/* operationName */.Xn)((0,operations/* operationAndMode */.SQ)(given, read('restore-keys') !== ''))
 		: '';
 	const isComment = kind === 'comment' && (word === '' || (0,operations/* isPlanOnly */.Mr)(word));
 	if (read('github-token') === '' || (kind !== 'issue' && !isComment))
@@ -2314,7 +2316,7 @@ const clusterFiles = ({ file, cluster }) => {
 };
 const withApprovedDigest = async ({ ci, inputs, signal }, given) => {
 	const { desired } = inputs;
-	const subject = `${clusterNames(given)[0]} ${(0,operations/* operationWord */.MW)({ operation: desired.operation, mode: 'plan' })}`;
+	const subject = `${clusterNames(given)[0]} ${(0,operations/* operationName */.Xn)({ operation: desired.operation, mode: 'plan' })}`;
 	const { findApproval } = await Promise.all(/* import() | forge */[__webpack_require__.e(942), __webpack_require__.e(432)]).then(__webpack_require__.bind(__webpack_require__, 34911));
 	const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal));
 	if ('unmet' in result) {
@@ -2422,7 +2424,7 @@ var clusters_file = __webpack_require__(62493);
 const commandBuilder = ({ flags, source, env, redact }) => ({ set = {}, asBefore, onlyHosts }) => {
 	const current = source.read('operation');
 	const { operation = current, ...changes } = set;
-	if (asBefore || onlyHosts || !(0,operations/* isOperationWord */.kI)(operation) || !(0,operations/* isOperationWord */.kI)(current))
+	if (asBefore || onlyHosts || !(0,operations/* isOperationName */.F)(operation) || !(0,operations/* isOperationName */.F)(current))
 		return undefined;
 	const isKept = (name) => carriesOver(name, current, operation);
 	if (source.read('endpoints') !== '' && !isKept('endpoints'))
@@ -2643,7 +2645,7 @@ const clusterNamesToComplete = (env) => {
 const runCommandLine = async (commandLine) => {
 	const { asksFor, about } = commandLine;
 	if (asksFor === 'replay') {
-		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
+		const { replayFile } = await Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 30050));
 		process.exitCode = replayFile(about || undefined);
 	}
 	else if (asksFor === 'etcdctl') {
@@ -2651,7 +2653,7 @@ const runCommandLine = async (commandLine) => {
 		await etcdctlCommand(commandLine);
 	}
 	else if (asksFor === 'init') {
-		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(830), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
+		const { init } = await Promise.all(/* import() | init */[__webpack_require__.e(76), __webpack_require__.e(385)]).then(__webpack_require__.bind(__webpack_require__, 87009));
 		const { findRoute } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 61118));
 		const { findLoginForInit } = await __webpack_require__.e(/* import() | terminal */ 547).then(__webpack_require__.bind(__webpack_require__, 45000));
 		process.exitCode = await init(commandLine, {
@@ -2793,7 +2795,7 @@ const DEFAULT_ELECTION_MS = 1000;
 const USUAL_REQUEST_MS = 7000;
 const consensusTimeoutMs = (requestMs) => requestMs + 1000;
 const requestTimeoutMs = ({ etcd }, hosts) => {
-	const asked = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .valuesAskedFor */ .Om)(etcd, ELECTION_FLAG).map((value) => Number(value) || 0);
+	const asked = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_1__/* .requestedFlagValues */ .Jr)(etcd, ELECTION_FLAG).map((value) => Number(value) || 0);
 	return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...asked, ...hosts.map(electionTimeoutMs));
 };
 const electionTimeoutMs = (host) => Number((0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .runningSettings */ .t)(host)?.value(ELECTION_FLAG)) || DEFAULT_ELECTION_MS;
@@ -3260,7 +3262,7 @@ const parseUserNames = (stdout) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/*
 const parseRoleNames = (stdout) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .asStrings */ .P7)(fieldsOfReply(stdout, 'a list of roles')['roles']);
 const parsePermissions = (stdout) => (0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .asObjects */ .Nt)(fieldsOfReply(stdout, 'role get')['perm']).map(({ permType, key, range_end: end }) => {
 	const [from, to] = [key, end].map((coded) => Buffer.from((0,_replies_js__WEBPACK_IMPORTED_MODULE_2__/* .asString */ .oJ)(coded), 'base64').toString('latin1'));
-	return { right: _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .RIGHTS */ .c_[Number(permType ?? 0)] ?? 'readwrite', from: from, to: to };
+	return { right: _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .PERMISSION_TYPES */ .CG[Number(permType ?? 0)] ?? 'readwrite', from: from, to: to };
 });
 
 
@@ -3778,7 +3780,7 @@ const planDropIn = (start, spec) => {
 		? []
 		: [
 			...riskyUnitChangeFindings(names.filter((name) => !isForTls(name)), theirs),
-			...(0,settings_tls/* certificateNameFindings */.lS)(spec.args ?? [], now.known, next.known),
+			...(0,settings_tls/* clientCertAuthFindings */.Gc)(spec.args ?? [], now.known, next.known),
 			...(0,validate/* rejectedSettingFindings */.bw)({ version: spec.version, settings: next }, { version: spec.runs, settings: start.argv && now }),
 		];
 	const changes = [
@@ -3874,7 +3876,7 @@ const renderDropIn = (start, { line }, requests, { set, removed }) => {
 	const before = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .mergeRepeated */ .TX)((0,_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .execStartFlags */ .ZX)(start, { ...line, args: kept }));
 	const appended = set.flatMap((flag) => (0,_flags_repeated_js__WEBPACK_IMPORTED_MODULE_5__/* .flagsToOverride */ .J)(before.find(({ name }) => name === flag.name)?.value, flag));
 	const words = [
-		line.lead + (requests.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteProgram */ .nD)(requests.program)),
+		line.lead + (requests.program === undefined ? line.program : (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteBinaryPath */ .FA)(requests.program)),
 		...kept.map(({ written }) => written),
 		...appended.map((flag) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteArgument */ .on)(flagAsArgument(flag))),
 	];
@@ -4628,7 +4630,7 @@ const whyVariableIgnored = (version, name, value) => {
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _releases_downgrade_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(24984);
 /* harmony import */ var _releases_upgrade_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75127);
 /* harmony import */ var _settings_peer_names_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(729);
@@ -4716,7 +4718,7 @@ const TUNING = [
 ];
 const memberFlags = (desired, member, options = {}) => {
 	const { layout, etcd, members } = desired;
-	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
+	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
 	const inherited = inheritedBy(desired, member);
 	const args = new Map([...(inherited?.flags ?? []), ...etcd.args].map(({ name, value }) => [name, value]));
 	limitPeerPort(desired, args);
@@ -4749,7 +4751,7 @@ const memberFlags = (desired, member, options = {}) => {
 		{ name: 'initial-cluster', value: members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',') },
 		{ name: 'initial-cluster-state', value: 'new' },
 		{ name: 'data-dir', value: layout.dataDir },
-		{ name: 'wal-dir', value: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout) },
+		{ name: 'wal-dir', value: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout) },
 		...tuning,
 		{ name: 'client-cert-auth', value: 'true' },
 		{ name: 'peer-client-cert-auth', value: 'true' },
@@ -4768,7 +4770,7 @@ const limitPeerPort = ({ etcd, layout, certificates }, args) => {
 	}
 };
 const listenPeerUrls = (member, inherited) => {
-	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .hasAddressWords */ .QK)(member))
+	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .hasAddressOptions */ .fr)(member))
 		return urlsAt(member.peerUrl, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .bindAddresses */ .Yu)(member).peer);
 	const url = listenUrl(member.peerUrl);
 	return inheritedUrls(inherited, 'listen-peer-urls', url) ?? url;
@@ -4791,7 +4793,7 @@ const splitUrl = (url) => {
 		throw new Error(`not a member URL: ${url}`);
 	return { hostname: match[1] ?? '', port: match[2] ?? '' };
 };
-const gatewayIsOff = ({ etcd }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .valuesAskedFor */ .Om)(etcd, 'enable-grpc-gateway').some(_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .isGoFalse */ .MS);
+const gatewayIsOff = ({ etcd }) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .requestedFlagValues */ .Jr)(etcd, 'enable-grpc-gateway').some(_catalogue_js__WEBPACK_IMPORTED_MODULE_4__/* .isGoFalse */ .MS);
 const databaseQuota = (desired, name) => {
 	const { inherited, args } = desired.etcd;
 	const { adopted } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name });
@@ -5737,7 +5739,7 @@ const PREFIX = 'ETCD_';
 const variableForFlag = (flag) => PREFIX + flag.replace(/^-+/, '').toUpperCase().replaceAll('-', '_');
 const flagForVariable = (variable) => variable.startsWith(PREFIX) ? variable.slice(PREFIX.length).toLowerCase().replaceAll('_', '-') : undefined;
 const formatVariable = ({ name, value, }) => (value === undefined || (0,_hidden_js__WEBPACK_IMPORTED_MODULE_3__/* .isSecretVariable */ .tS)(name) ? name : `${name}=${value}`);
-const environmentFile = { read: _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__/* .assignmentsIn */ .s, nameOf: variableForFlag };
+const environmentFile = { read: _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEnvironmentFile */ .F, nameOf: variableForFlag };
 const MANAGER = `the environment of systemd (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_1__/* .shell */ .vf) `systemctl show-environment`})`;
 const processVariables = ({ process }) => process && lastPerName(process.flatMap((row) => parseVariables(row)));
 const nextStartVariables = ({ given }, { without, unset = [] } = {}) => {
@@ -6042,12 +6044,12 @@ const usesAutoTls = (settings, name) => (0,_config_keys_js__WEBPACK_IMPORTED_MOD
 /* harmony export */   DR: function() { return /* binding */ NAME_LISTS_SINCE; },
 /* harmony export */   Dz: function() { return /* binding */ ALLOWED_CN; },
 /* harmony export */   H1: function() { return /* binding */ ALLOWED_HOSTNAME; },
-/* harmony export */   SL: function() { return /* binding */ allowing; },
+/* harmony export */   Nd: function() { return /* binding */ admitsNameExplicitly; },
 /* harmony export */   SU: function() { return /* binding */ canBeAllowed; },
-/* harmony export */   Uu: function() { return /* binding */ singlesOut; },
+/* harmony export */   Sj: function() { return /* binding */ IMPERSONATES_MEMBER; },
+/* harmony export */   Xm: function() { return /* binding */ allowedCnValue; },
 /* harmony export */   cp: function() { return /* binding */ commonNameIn; },
 /* harmony export */   i4: function() { return /* binding */ admitsName; },
-/* harmony export */   ro: function() { return /* binding */ PASSES_FOR_MEMBER; },
 /* harmony export */   wP: function() { return /* binding */ takesNameList; },
 /* harmony export */   wV: function() { return /* binding */ clientsNamed; }
 /* harmony export */ });
@@ -6060,9 +6062,9 @@ const takesNameList = (version) => !(0,_cluster_version_js__WEBPACK_IMPORTED_MOD
 const commonNameIn = (subject) => subject.findLast(([attribute]) => attribute === 'CN')?.[1] ?? '';
 const canBeAllowed = (name) => name !== '' && !name.includes(',');
 const admitsName = (allowed, name) => allowed === '' || allowed === name || allowed.split(',').includes(name);
-const singlesOut = (allowed, name) => allowed !== '' && admitsName(allowed, name);
-const allowing = (names) => [...new Set(names)].sort().join(',');
-const PASSES_FOR_MEMBER = "is the common name of the members' certificates, so that client would impersonate a member at the peer port";
+const admitsNameExplicitly = (allowed, name) => allowed !== '' && admitsName(allowed, name);
+const allowedCnValue = (names) => [...new Set(names)].sort().join(',');
+const IMPERSONATES_MEMBER = "is the common name of the members' certificates, so that client would impersonate a member at the peer port";
 const clientsNamed = (clients, names) => clients.filter(({ name, usesPassword }) => !usesPassword && names.includes(name));
 
 
@@ -6095,7 +6097,6 @@ const quotaInSettings = (settings) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ag: function() { return /* binding */ listensAt; },
 /* harmony export */   D2: function() { return /* binding */ atCurrentAddress; },
-/* harmony export */   Dc: function() { return /* binding */ flagsIn; },
 /* harmony export */   Mo: function() { return /* binding */ resolveSettings; },
 /* harmony export */   OJ: function() { return /* binding */ listensForPeersOf; },
 /* harmony export */   P5: function() { return /* binding */ settingsInConfig; },
@@ -6103,17 +6104,18 @@ const quotaInSettings = (settings) => {
 /* harmony export */   WO: function() { return /* binding */ execStart; },
 /* harmony export */   Xd: function() { return /* binding */ knownSettings; },
 /* harmony export */   Ys: function() { return /* binding */ unitSettings; },
+/* harmony export */   bQ: function() { return /* binding */ parseFlags; },
+/* harmony export */   jA: function() { return /* binding */ isPositional; },
 /* harmony export */   jH: function() { return /* binding */ memoizeByObject; },
 /* harmony export */   kc: function() { return /* binding */ groupValues; },
 /* harmony export */   nK: function() { return /* binding */ atAddressIn; },
-/* harmony export */   oA: function() { return /* binding */ isStray; },
 /* harmony export */   t: function() { return /* binding */ runningSettings; },
 /* harmony export */   xw: function() { return /* binding */ serviceSettings; },
 /* harmony export */   z1: function() { return /* binding */ isAtAddressesOf; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(15927);
 /* harmony import */ var _flags_repeated_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(89194);
 /* harmony import */ var _unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
@@ -6133,16 +6135,16 @@ const resolveSettings = (sources) => {
 	const flags = mergeRepeated(sources.flags ?? flagSettings(sources.argv));
 	const variables = (sources.variables ?? []).flatMap(variableSetting);
 	const given = [...variables, ...flags];
-	const named = given.findLast(({ name, value }) => name === 'config-file' && value !== '');
-	if (named === undefined)
+	const configSetting = given.findLast(({ name, value }) => name === 'config-file' && value !== '');
+	if (configSetting === undefined)
 		return buildSettings(sources, given, undefined);
-	const { value: path = 'its config file' } = named;
+	const { value: path = 'its config file' } = configSetting;
 	const keys = sources
 		.readConfig?.(path)
 		?.map((key) => ({ ...key, from: 'config file', source: path }));
 	return buildSettings(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
-		path: pathFrom(sources.folder, path),
-		source: named.from === 'variable' ? `${path} (${named.source})` : path,
+		path: resolvePath(sources.folder, path),
+		source: configSetting.from === 'variable' ? `${path} (${configSetting.source})` : path,
 		isRead: keys !== undefined,
 	});
 };
@@ -6161,19 +6163,19 @@ const buildSettings = ({ argv, folder }, given, configFile) => {
 		configFile,
 		get: (name) => byName.get(name) ?? { name, ...unset },
 		value,
-		path: (name) => pathFrom(folder, value(name)),
+		path: (name) => resolvePath(folder, value(name)),
 		urls,
 		ports: (name) => urls(name).flatMap((url) => (/^https?:/.test(url) && URL.canParse(url) ? (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .portOf */ .HM)(url) : [])),
-		dataDir: pathFrom(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
+		dataDir: resolvePath(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
 		quota: (0,_quota_js__WEBPACK_IMPORTED_MODULE_6__/* .quotaFor */ .Sv)(value(_quota_js__WEBPACK_IMPORTED_MODULE_6__/* .QUOTA_FLAG */ .EM)),
 	};
 };
-const pathFrom = (folder, path) => {
+const resolvePath = (directory, path) => {
 	if (path.startsWith('/'))
-		return (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutEndingSlashes */ .Hj)(path) || '/';
-	if (path === '' || folder === undefined)
+		return (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTrailingSlashes */ .A$)(path) || '/';
+	if (path === '' || directory === undefined)
 		return path;
-	const parts = `${folder}/${path}`.split('/').filter((part) => part !== '' && part !== '.');
+	const parts = `${directory}/${path}`.split('/').filter((part) => part !== '' && part !== '.');
 	return `/${parts.join('/')}`;
 };
 const flagSettings = (argv) => execStart
@@ -6194,26 +6196,26 @@ const mergeRepeated = (flags) => {
 	}
 	return [...merged.values()];
 };
-const flagsIn = (argv) => {
+const parseFlags = (argv) => {
 	const pairs = [];
 	for (let at = 1; at < argv.length; at++) {
-		const word = argv[at] ?? '';
-		const equals = word.indexOf('=');
+		const arg = argv[at] ?? '';
+		const equals = arg.indexOf('=');
 		const next = argv[at + 1];
-		if (!word.startsWith('-'))
-			pairs.push([strayWord(word), '']);
+		if (!arg.startsWith('-'))
+			pairs.push([positionalKey(arg), '']);
 		else if (equals > 0)
-			pairs.push([normalizeDashes(word.slice(0, equals)), word.slice(equals + 1)]);
+			pairs.push([normalizeDashes(arg.slice(0, equals)), arg.slice(equals + 1)]);
 		else if (next !== undefined && !/^-(?!\d)/.test(next)) {
-			pairs.push([normalizeDashes(word), next]);
+			pairs.push([normalizeDashes(arg), next]);
 			at++;
 		}
 		else
-			pairs.push([normalizeDashes(word), 'true']);
+			pairs.push([normalizeDashes(arg), 'true']);
 	}
 	return groupValues(pairs);
 };
-const normalizeDashes = (word) => `--${word.replace(/^-+/, '')}`;
+const normalizeDashes = (arg) => `--${arg.replace(/^-+/, '')}`;
 const groupValues = (pairs) => {
 	const groups = new Map();
 	for (const [name, value] of pairs) {
@@ -6225,15 +6227,15 @@ const groupValues = (pairs) => {
 	}
 	return groups;
 };
-const STRAY = 'word ';
-const strayWord = (word) => `${STRAY}${word}`;
-const isStray = (name) => name.startsWith(STRAY);
+const POSITIONAL = 'word ';
+const positionalKey = (arg) => `${POSITIONAL}${arg}`;
+const isPositional = (name) => name.startsWith(POSITIONAL);
 const execStart = {
-	read: (argv) => [...flagsIn(argv)].flatMap(([name, values]) => isStray(name) ? [] : values.map((value) => ({ name, value, source: name }))),
+	read: (argv) => [...parseFlags(argv)].flatMap(([name, values]) => isPositional(name) ? [] : values.map((value) => ({ name, value, source: name }))),
 	nameOf: (flag) => `--${flag}`,
 	render: (program, flags) => {
-		const words = flags.map(({ name, value }) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteArgument */ .on)(`--${name}=${value}`));
-		return `ExecStart=${[(0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteProgram */ .nD)(program), ...words].join(' \\\n  ')}`;
+		const args = flags.map(({ name, value }) => (0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteArgument */ .on)(`--${name}=${value}`));
+		return `ExecStart=${[(0,_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .quoteBinaryPath */ .FA)(program), ...args].join(' \\\n  ')}`;
 	},
 };
 const memoizeByObject = (compute) => {
@@ -6270,20 +6272,20 @@ const knownSettings = (host, config) => {
 	return settings?.configFile?.isRead === false ? undefined : settings?.known;
 };
 const WILDCARD_ADDRESSES = ['0.0.0.0', '::'];
-const listensAt = (settings, asked, to = 'peer') => {
+const listensAt = (settings, target, to = 'peer') => {
 	const urls = settings.urls(`listen-${to}-urls`).map(hostAndPort);
-	const place = hostAndPort(asked);
-	if (urls.length === 0 || place === undefined)
+	const wanted = hostAndPort(target);
+	if (urls.length === 0 || wanted === undefined)
 		return true;
 	return urls.some((url) => url === undefined ||
-		(url.port === place.port &&
-			(url.host === place.host || WILDCARD_ADDRESSES.includes(url.host) || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isIpAddress */ .oX)(place.host))));
+		(url.port === wanted.port &&
+			(url.host === wanted.host || WILDCARD_ADDRESSES.includes(url.host) || !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isIpAddress */ .oX)(wanted.host))));
 };
 const listensForPeersOf = (settings, member) => listensAt(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .localUrl */ .xU)(member, member.peerUrl));
 const isAtAddressesOf = (settings, member) => listensForPeersOf(settings, member) &&
 	listensAt(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .localUrl */ .xU)(member, member.clientUrl), 'client') &&
 	// Behind NAT, the addresses that it binds do not show which one it has.
-	((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .standInAddress */ .ek)(member) === undefined ||
+	((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .substituteAddress */ .fm)(member) === undefined ||
 		settings.urls('advertise-client-urls').some((url) => hostAndPort(url)?.host === member.address));
 const atCurrentAddress = (member, host) => atAddressIn(runningSettings(host), member);
 const atAddressIn = (settings, member) => {
@@ -6310,15 +6312,15 @@ const hostAndPort = (url) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $W: function() { return /* binding */ keepsAddresses; },
-/* harmony export */   DY: function() { return /* binding */ namesUsersByCertificate; },
+/* harmony export */   Gc: function() { return /* binding */ clientCertAuthFindings; },
 /* harmony export */   Ku: function() { return /* binding */ portsWithoutCertificate; },
 /* harmony export */   Vr: function() { return /* binding */ withoutPlainUrls; },
+/* harmony export */   W_: function() { return /* binding */ hasClientCertAuth; },
 /* harmony export */   Y6: function() { return /* binding */ mergeTlsRequests; },
 /* harmony export */   bv: function() { return /* binding */ urlsInEffect; },
 /* harmony export */   d1: function() { return /* binding */ servesWithAutoTls; },
 /* harmony export */   e$: function() { return /* binding */ TLS_STEPS; },
 /* harmony export */   hP: function() { return /* binding */ tlsEdits; },
-/* harmony export */   lS: function() { return /* binding */ certificateNameFindings; },
 /* harmony export */   ms: function() { return /* binding */ lacksTlsStep; },
 /* harmony export */   p_: function() { return /* binding */ servesPlainClients; },
 /* harmony export */   tD: function() { return /* binding */ listensOnlyPlain; },
@@ -6347,17 +6349,17 @@ const urlsInEffect = (settings, ...names) => names
 	.flatMap((url) => url.trim() || []);
 const isOnLoopback = (url) => (0,_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .socketsIn */ .GJ)(url).some(({ address }) => (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .isLoopbackAddress */ .Ow)(address));
 const isPlainOnNetwork = (url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj)(url) && !isOnLoopback(url);
-const secured = (url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, 'https');
+const withHttps = (url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .withScheme */ .GV)(url, 'https');
 const servesPlainClients = (settings) => urlsInEffect(settings, 'advertise-client-urls').some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj) ||
 	urlsInEffect(settings, 'listen-client-urls', 'listen-client-http-urls').some(isPlainOnNetwork);
 const servesPlainPeers = (settings) => urlsInEffect(settings, 'listen-peer-urls', 'initial-advertise-peer-urls').some(_cluster_member_js__WEBPACK_IMPORTED_MODULE_4__/* .isPlainUrl */ .Aj);
 const listensOnlyPlain = (settings, port) => urlsInEffect(settings, `listen-${port}-urls`).every((url) => /^(http|unix):/.test(url));
 const servesWithAutoTls = (settings) => ((0,_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .usesAutoTls */ .l3)(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||
 	((0,_in_force_js__WEBPACK_IMPORTED_MODULE_1__/* .usesAutoTls */ .l3)(settings, 'peer-auto-tls') && !listensOnlyPlain(settings, 'peer'));
-const namesUsersByCertificate = (flags) => (0,_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(flags, 'client-cert-auth') ?? '');
-const certificateNameFindings = (args, now, next) => {
+const hasClientCertAuth = (flags) => (0,_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_0__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(flags, 'client-cert-auth') ?? '');
+const clientCertAuthFindings = (args, current, next) => {
 	const isPlain = servesPlainClients(next);
-	const isNew = namesUsersByCertificate(args) && !namesUsersByCertificate(now);
+	const isNew = hasClientCertAuth(args) && !hasClientCertAuth(current);
 	if (!isNew || (!isPlain && (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_2__/* .lastFlag */ .p3)(next, 'trusted-ca-file')))
 		return [];
 	return [
@@ -6379,7 +6381,7 @@ const lacksTlsStep = (settings, step) => {
 		return servesPlainClients(settings);
 	const urls = urlsInEffect(settings, 'listen-client-urls');
 	const lacksListener = urls.every((url) => !url.startsWith('https:')) ||
-		urls.some((url) => isPlainOnNetwork(url) && !urls.includes(secured(url)));
+		urls.some((url) => isPlainOnNetwork(url) && !urls.includes(withHttps(url)));
 	return portsWithoutCertificate(settings).length > 0 || (servesPlainClients(settings) && lacksListener);
 };
 const mergeTlsRequests = (...all) => {
@@ -6394,15 +6396,15 @@ const tlsEdits = (settings, request, keepsLoopback = false) => {
 	const edit = (name, staysPlain, getsTls = true) => {
 		const urls = urlsInEffect(settings, name).flatMap((url) => [
 			...(staysPlain(url) ? [url] : []),
-			...(getsTls ? [secured(url)] : []),
+			...(getsTls ? [withHttps(url)] : []),
 		]);
 		return { name, value: [...new Set(urls)].join(',') };
 	};
 	const closes = step === 'close';
 	const forClients = [
 		edit('listen-client-urls', (url) => !closes || (keepsLoopback && isOnLoopback(url))),
-		// Patroni and clients with auto-sync follow these, also if they have no certificate yet. They are set in
-		// any case, because etcd does not start with listeners and no advertised URL.
+		// Patroni and clients with auto-sync follow the advertised URLs, even if they have no certificate yet.
+		// The flag is always set, because etcd does not start with listeners and no advertised URL.
 		edit('advertise-client-urls', () => !closes, closes),
 	];
 	const forPeers = [edit('listen-peer-urls', () => false), edit('initial-advertise-peer-urls', () => false)];
@@ -6413,13 +6415,13 @@ const tlsEdits = (settings, request, keepsLoopback = false) => {
 	];
 };
 const keepsAddresses = (name, before, after) => {
-	const places = (settings) => [...new Set(urlsInEffect(settings, name).map(secured))].join();
-	return Object.hasOwn(DEFAULT_URLS, name) && places(before) === places(after);
+	const addresses = (settings) => [...new Set(urlsInEffect(settings, name).map(withHttps))].join();
+	return Object.hasOwn(DEFAULT_URLS, name) && addresses(before) === addresses(after);
 };
 const withoutPlainUrls = ({ name, value }) => {
 	const urls = value
 		.split(',')
-		.map((url) => (name === 'listen-client-urls' && isOnLoopback(url) ? url : secured(url)));
+		.map((url) => (name === 'listen-client-urls' && isOnLoopback(url) ? url : withHttps(url)));
 	return { name, value: [...new Set(urls)].join(',') };
 };
 
@@ -6507,8 +6509,8 @@ const DAMAGE_PATTERNS = [
 	// Since 3.5.36, 3.6.17 and 3.7.4.
 	/\bexceeds the last WAL entry index\b|\bfailed to unmarshal raft entry\b/,
 ];
-const OBSTACLES = /permission denied|no space left|read-only file system|input\/output error|too many open files|cannot allocate memory|already locked/i;
-const showsDamagedData = (output) => !OBSTACLES.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output));
+const NOT_DAMAGE = /permission denied|no space left|read-only file system|input\/output error|too many open files|cannot allocate memory|already locked/i;
+const showsDamagedData = (output) => !NOT_DAMAGE.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output));
 const bootstrapMemberId = (peerUrls, token) => (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha1')
 	.update([...peerUrls].sort().join('') + token)
 	.digest('hex')
@@ -6636,15 +6638,15 @@ const BRANCH = 1;
 const LEAF = 2;
 const treeRows = (root, pagesByNumber, order) => {
 	const rows = new Map();
-	const open = [root];
-	const entered = new Set();
-	for (let number = open.pop(); number !== undefined; number = open.pop()) {
+	const pending = [root];
+	const visited = new Set();
+	for (let number = pending.pop(); number !== undefined; number = pending.pop()) {
 		const page = pagesByNumber.get(number);
-		if (page === undefined || entered.has(number))
+		if (page === undefined || visited.has(number))
 			continue;
-		entered.add(number);
+		visited.add(number);
 		if (order.u16(page, 8) === BRANCH)
-			open.push(...childPageNumbers(page, order));
+			pending.push(...childPageNumbers(page, order));
 		else
 			for (const [key, value] of leafRows(page, order) ?? [])
 				rows.set(key, value);
@@ -6667,7 +6669,7 @@ const leafRows = (page, order) => {
 };
 const authenticationInDatabase = (lines) => {
 	const bucket = readDatabase(lines);
-	// A user's row has the hash of its password, which must not get any further.
+	// A user's row has the hash of its password, so only a digest of the row leaves this function.
 	const digests = (rows) => rows && new Map([...rows].map(([name, row]) => [name, (0,node_crypto__WEBPACK_IMPORTED_MODULE_0__.createHash)('sha256').update(row).digest('hex')]));
 	const auth = bucket('auth');
 	if (auth === undefined)
@@ -6883,7 +6885,6 @@ const scanSnapshot = async (head, chunks) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ap: function() { return /* binding */ membersSwitchedTo; },
 /* harmony export */   Ke: function() { return /* binding */ decodeProtobuf; },
 /* harmony export */   PA: function() { return /* binding */ membersInSnapshot; },
 /* harmony export */   R0: function() { return /* binding */ lastWalEntry; },
@@ -6892,6 +6893,7 @@ const scanSnapshot = async (head, chunks) => {
 /* harmony export */   Zz: function() { return /* binding */ snapshotIndex; },
 /* harmony export */   _6: function() { return /* binding */ recordsInWalTail; },
 /* harmony export */   h8: function() { return /* binding */ walIdentity; },
+/* harmony export */   o8: function() { return /* binding */ parseConfigSwitch; },
 /* harmony export */   pt: function() { return /* binding */ protobufFieldsByNumber; },
 /* harmony export */   vG: function() { return /* binding */ peerUrlsInRaftSnapshot; }
 /* harmony export */ });
@@ -6999,7 +7001,7 @@ const peerUrlsInLogEntry = (json) => {
 	}
 };
 const v2Children = (node) => (0,_api_replies_js__WEBPACK_IMPORTED_MODULE_1__/* .asFields */ .qI)((0,_api_replies_js__WEBPACK_IMPORTED_MODULE_1__/* .asFields */ .qI)(node)['Children']);
-const membersSwitchedTo = (line) => {
+const parseConfigSwitch = (line) => {
 	const [, voters, learners = ''] = /switched to configuration voters=\(([0-9 ]{0,2000})\)(?: learners=\(([0-9 ]{0,2000})\))?/.exec(line) ??
 		[];
 	if (voters === undefined)
@@ -7009,29 +7011,29 @@ const membersSwitchedTo = (line) => {
 };
 const ENTRY = 2n;
 const KINDS = [1n, 2n, 3n, 4n, 5n];
-const recordsInWalTail = (end) => {
-	const leading = new Map();
-	const last = end.length - (end.length % 8);
+const recordsInWalTail = (tail) => {
+	const chained = new Map();
+	const last = tail.length - (tail.length % 8);
 	let first = last;
 	for (let at = last - 8; at >= 0; at -= 8) {
-		const size = recordSizeAt(end, at);
+		const size = recordSizeAt(tail, at);
 		// This is preallocated space, or the middle of a record.
 		if (size <= 0)
 			continue;
 		const next = at + 8 + Math.ceil(size / 8) * 8;
-		const reaches = leading.has(next) || next === last || (next < last && recordSizeAt(end, next) === 0);
-		const record = reaches ? decodeRecord(end.subarray(at + 8, at + 8 + size)) : undefined;
+		const reaches = chained.has(next) || next === last || (next < last && recordSizeAt(tail, next) === 0);
+		const record = reaches ? decodeRecord(tail.subarray(at + 8, at + 8 + size)) : undefined;
 		if (record === undefined)
 			continue;
-		leading.set(at, { next, ...record });
+		chained.set(at, { next, ...record });
 		first = at;
 	}
 	const records = [];
-	for (let record = leading.get(first); record; record = leading.get(record.next))
+	for (let record = chained.get(first); record; record = chained.get(record.next))
 		records.push(record);
 	return records;
 };
-const lastWalEntry = (end) => recordsInWalTail(end)
+const lastWalEntry = (tail) => recordsInWalTail(tail)
 	.flatMap(({ kind, data }) => {
 	const entry = kind === ENTRY && data ? protobufFieldsByNumber(data) : undefined;
 	const [term, index] = [entry?.get(2), entry?.get(3)];
@@ -7042,8 +7044,8 @@ const lastWalEntry = (end) => recordsInWalTail(end)
 	.at(-1);
 const recordSizeAt = (octets, at) => {
 	const [size, high] = [octets.readUIntLE(at, 6), octets.readUInt16LE(at + 6)];
-	const filled = (8 - (size % 8)) % 8;
-	return high === (filled === 0 ? 0 : (0x80 | filled) << 8) ? size : -1;
+	const padding = (8 - (size % 8)) % 8;
+	return high === (padding === 0 ? 0 : (0x80 | padding) << 8) ? size : -1;
 };
 const decodeRecord = (octets) => {
 	const record = protobufFieldsByNumber(octets);
@@ -7057,13 +7059,13 @@ const walIdentity = (head) => {
 	for (let at = 0; at + 8 <= head.length;) {
 		const size = head.readUIntLE(at, 6);
 		// Records are padded to eight bytes. The last byte of the length field holds the padding.
-		const filled = size + (head[at + 7] & 0x80 ? head[at + 7] & 0x07 : 0);
+		const paddedSize = size + (head[at + 7] & 0x80 ? head[at + 7] & 0x07 : 0);
 		const record = protobufFieldsByNumber(head.subarray(at + 8, at + 8 + size));
 		if (record === undefined)
 			return undefined;
 		if (record.get(1) === METADATA)
 			return decodeIdentity(record.get(3));
-		at += 8 + filled;
+		at += 8 + paddedSize;
 	}
 	return undefined;
 };
@@ -7083,12 +7085,12 @@ const decodeIdentity = (metadata) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Cg: function() { return /* binding */ unquoteUnitWord; },
-/* harmony export */   F0: function() { return /* binding */ startLine; },
 /* harmony export */   UA: function() { return /* binding */ foreignSettings; },
 /* harmony export */   Wn: function() { return /* binding */ DROP_IN; },
 /* harmony export */   ZX: function() { return /* binding */ execStartFlags; },
 /* harmony export */   bA: function() { return /* binding */ isOurOverrideFile; },
-/* harmony export */   fV: function() { return /* binding */ CONFIG_COPY; }
+/* harmony export */   fV: function() { return /* binding */ CONFIG_COPY; },
+/* harmony export */   oy: function() { return /* binding */ parseStartLine; }
 /* harmony export */ });
 /* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59359);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
@@ -7109,7 +7111,7 @@ const ASSIGNMENT = String.raw `(?!ETCD_)[A-Za-z_]\w*=(?:\$+\([\w /.-]*\)|\$\{\w+
 const BEFORE_COMMAND = new RegExp(String.raw `^\s*((?:export ${ASSIGNMENT} ?(?:;|&&) *)*(?:${ASSIGNMENT} +)*)(?:exec +)?`);
 const PORTABLE_WORD = /^(?:\$\w+|(?!\$)(?:\$\{\w+\}|[\w@%:/.,+=-]|"(?:\$\{\w+\}|[\w @%:/.,+=-])*")+)$/;
 const RUN_ARGUMENTS = '"$$0" "$$@"';
-const shellStart = ([shell = '', option, script = '', ...rest]) => {
+const splitShellCommand = ([shell = '', option, script = '', ...rest]) => {
 	if (!SHELL.test(unquoteUnitWord(shell)) || option !== '-c')
 		return undefined;
 	const text = unquoteUnitWord(script);
@@ -7122,21 +7124,21 @@ const shellStart = ([shell = '', option, script = '', ...rest]) => {
 	const words = (command.match(WORD) ?? []).map((word) => word.replace(/^\$\{(\w+)\}$/, '$$$1'));
 	return rest.length === 0 && words.every((word) => PORTABLE_WORD.test(word)) ? { lead, words } : undefined;
 };
-const isTransparentLead = (written) => {
+const isHarmlessWrapper = (written) => {
 	const [command, ...rest] = written.map(unquoteUnitWord);
 	if (command === undefined || PRIORITY_COMMAND.test(command))
 		return true;
 	return /(?:^|\/)env$/.test(command) && rest.every((word) => /^(?!ETCD_)\w+=/.test(word));
 };
-const startLine = (units) => {
+const parseStartLine = (units) => {
 	const file = units.findLast((one) => serviceValues(one, 'ExecStart').length > 0);
 	const path = (file ?? units[0])?.path ?? '';
 	const line = (file && serviceValues(file, 'ExecStart').at(-1)) ?? '';
 	const prefix = /^[-+!]*/.exec(line)?.[0] ?? '';
 	const all = line.slice(prefix.length).match(WORD) ?? [];
-	const { lead: shell, words } = shellStart(all) ?? { lead: [], words: all };
+	const { lead: shell, words } = splitShellCommand(all) ?? { lead: [], words: all };
 	const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)));
-	if (at < 0 || !isTransparentLead(words.slice(0, at)))
+	if (at < 0 || !isHarmlessWrapper(words.slice(0, at)))
 		return { path, lead: '', program: '', args: [] };
 	const lead = prefix + [...shell, ...words.slice(0, at), ''].join(' ');
 	return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) };
@@ -7166,23 +7168,23 @@ const firstNonFlagIndex = ({ args }) => {
 	return at < 0 ? args.length : at;
 };
 const execStartFlags = (start, line) => {
-	const running = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .flagsIn */ .Dc)(start.argv ?? []);
-	const inEffect = startLine(start.units);
+	const running = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(start.argv ?? []);
+	const inEffect = parseStartLine(start.units);
 	const valuesOf = (flag) => {
-		const isIt = ({ name }) => name === flag;
-		const words = inEffect.args.filter(isIt);
+		const isThisFlag = ({ name }) => name === flag;
+		const words = inEffect.args.filter(isThisFlag);
 		const values = [...(running.get(`--${flag}`) ?? [])];
-		const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isIt).length;
+		const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isThisFlag).length;
 		const expanded = values.splice(at, Math.max(values.length - words.length, 0));
 		return {
 			expanded,
 			unwritten: values[words.findLastIndex(({ value }) => value === undefined)] ?? values[0],
 		};
 	};
-	const hasMore = line.program === '' || line.args.some(({ name }) => name === '');
+	const mayHaveExpansions = line.program === '' || line.args.some(({ name }) => name === '');
 	const source = line.path;
 	const expanded = [...running.keys()]
-		.filter((flag) => hasMore && !(0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isStray */ .oA)(flag))
+		.filter((flag) => mayHaveExpansions && !(0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isPositional */ .jA)(flag))
 		.map((flag) => flag.slice(2))
 		.flatMap((name) => valuesOf(name).expanded.map((value) => ({ name, value, source, from: 'expansion' })));
 	const written = (args) => args
@@ -7192,7 +7194,7 @@ const execStartFlags = (start, line) => {
 	return [...written(line.args.slice(0, at)), ...expanded, ...written(line.args.slice(at))];
 };
 const foreignSettings = (start, { units, configs = [] } = start) => {
-	const line = startLine(units);
+	const line = parseStartLine(units);
 	const unset = units.filter(isOurOverrideFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'));
 	const configAt = (path) => configs.find((file) => isOurOverrideFile(file) === isOurOverrideFile({ path }));
 	const settings = (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .resolveSettings */ .Mo)({
@@ -7215,16 +7217,16 @@ const foreignSettings = (start, { units, configs = [] } = start) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Ch: function() { return /* binding */ findPlaces; },
+/* harmony export */   IW: function() { return /* binding */ UNKNOWN_LOCATIONS; },
 /* harmony export */   Ij: function() { return /* binding */ etcdCommand; },
-/* harmony export */   KF: function() { return /* binding */ UNKNOWN_PLACES; },
+/* harmony export */   Ue: function() { return /* binding */ locationsOf; },
 /* harmony export */   Y_: function() { return /* binding */ startSettings; },
 /* harmony export */   bW: function() { return /* binding */ startsContainer; },
-/* harmony export */   v2: function() { return /* binding */ directoriesIn; },
-/* harmony export */   yN: function() { return /* binding */ placesIn; }
+/* harmony export */   fl: function() { return /* binding */ directoryInputs; },
+/* harmony export */   mf: function() { return /* binding */ locationsFromSettings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(57033);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 
@@ -7249,21 +7251,21 @@ const etcdCommand = (argv) => {
 	const program = baseName(argv[0] ?? '');
 	if (program === 'etcd')
 		return argv;
-	const image = CONTAINER_ENGINES.includes(program);
-	if (!image && !WRAPPERS.includes(program))
+	const isContainer = CONTAINER_ENGINES.includes(program);
+	if (!isContainer && !WRAPPERS.includes(program))
 		return undefined;
 	const words = argv.slice(1).flatMap((word) => word.replace(/["']/g, '').split(/\s+/));
 	const at = words.findIndex((word, index) => {
-		const name = image ? withoutTag(word) : word;
+		const name = isContainer ? withoutTag(word) : word;
 		const next = words[index + 1] ?? '-';
 		return (/^(?!\/(?:var|etc)\/)(?:[\w.:@+/-]*\/)?etcd$/.test(name) &&
-			(next.startsWith('-') || next.startsWith('$') || image));
+			(next.startsWith('-') || next.startsWith('$') || isContainer));
 	});
 	if (at < 0)
 		return undefined;
 	// Outside a script the words are already split, and may contain blanks and quotes.
-	const own = image ? -1 : argv.indexOf(words[at]);
-	return own < 0 ? words.slice(at) : argv.slice(own);
+	const indexInArgv = isContainer ? -1 : argv.indexOf(words[at]);
+	return indexInArgv < 0 ? words.slice(at) : argv.slice(indexInArgv);
 };
 const withoutTag = (image) => {
 	const last = image.lastIndexOf('/') + 1;
@@ -7271,7 +7273,7 @@ const withoutTag = (image) => {
 	return mark < 0 ? image : image.slice(0, last + mark);
 };
 const baseName = (path) => path.slice(path.lastIndexOf('/') + 1);
-const UNKNOWN_PLACES = {
+const UNKNOWN_LOCATIONS = {
 	dataDir: '',
 	walDir: '',
 	peerUrls: [],
@@ -7300,11 +7302,11 @@ const expandVariables = (word, values) => {
 	const expanded = word.replace(/\$(?:\{(\w+)\}|(\w+))/g, (all, braced, bare) => values.get(braced ?? bare ?? '') ?? all);
 	return /^\$\w+$/.test(word) ? (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .splitWords */ .yM)(expanded) : [expanded];
 };
-const findPlaces = (start) => {
+const locationsOf = (start) => {
 	const settings = startSettings(start);
-	return settings && { ...placesIn(settings), configFile: start.config?.path ?? '' };
+	return settings && { ...locationsFromSettings(settings), configFile: start.config?.path ?? '' };
 };
-const placesIn = (settings) => {
+const locationsFromSettings = (settings) => {
 	const urls = (...names) => [...new Set(settings.urls(...names))];
 	return {
 		dataDir: settings.path('data-dir'),
@@ -7318,11 +7320,11 @@ const unitVariables = (unitText) => Object.fromEntries((0,_parse_unit_js__WEBPAC
 	.filter(({ section, key }) => section === 'Service' && key === 'Environment')
 	.flatMap(({ value }) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .splitWords */ .yM)(value))
 	.map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]));
-const directoriesIn = ({ program, value }) => {
+const directoryInputs = ({ program, value }) => {
 	const binDir = /^(\/.+)\/etcd$/.exec(program)?.[1];
 	const walDir = value('wal-dir') && /^(\/.+)\/wal\/?$/.exec(value('wal-dir'))?.[1];
-	const caDir = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(value('cert-file'));
-	const expected = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir });
+	const caDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(value('cert-file'));
+	const expected = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir });
 	const hasOurNames = Object.entries({
 		'cert-file': expected.serverCertificate,
 		'key-file': expected.serverKey,
@@ -7344,10 +7346,10 @@ const startsContainer = ({ unitText = '' }) => CONTAINER_ENGINES.includes(baseNa
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   E8: function() { return /* binding */ parseUnit; },
+/* harmony export */   FA: function() { return /* binding */ quoteBinaryPath; },
 /* harmony export */   WG: function() { return /* binding */ quotePath; },
 /* harmony export */   XW: function() { return /* binding */ quoteWord; },
 /* harmony export */   _Y: function() { return /* binding */ expandSpecifiers; },
-/* harmony export */   nD: function() { return /* binding */ quoteProgram; },
 /* harmony export */   on: function() { return /* binding */ quoteArgument; },
 /* harmony export */   yM: function() { return /* binding */ splitWords; },
 /* harmony export */   z2: function() { return /* binding */ parseExecStart; }
@@ -7442,7 +7444,7 @@ const isContinued = (line) => {
 const LAST_CODE_POINT = 0x10ffff;
 const PLAIN = /^[A-Za-z0-9_@:/.,=+[\]-]+$/;
 const quoteArgument = (text) => quoteWord(text.replaceAll('$', '$$$$'));
-const quoteProgram = (path) => quoteWord(path);
+const quoteBinaryPath = (path) => quoteWord(path);
 const quoteWord = (text) => {
 	const specified = quotePath(text);
 	return PLAIN.test(specified) ? specified : `"${[...specified].map(escapeCharacter).join('')}"`;
@@ -7464,15 +7466,15 @@ const escapeCharacter = (character) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ae: function() { return /* binding */ inputsFromUnit; },
 /* harmony export */   FI: function() { return /* binding */ mainUrl; },
-/* harmony export */   RV: function() { return /* binding */ settingsIn; },
-/* harmony export */   U8: function() { return /* binding */ inheritedIn; },
+/* harmony export */   Fx: function() { return /* binding */ inheritedFromUnit; },
 /* harmony export */   m_: function() { return /* binding */ hasAddressesOf; },
-/* harmony export */   sf: function() { return /* binding */ inheritFrom; }
+/* harmony export */   sf: function() { return /* binding */ inheritFrom; },
+/* harmony export */   u1: function() { return /* binding */ settingsFromUnit; }
 /* harmony export */ });
 /* unused harmony export RESOURCE_SETTING */
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _found_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(59164);
@@ -7491,23 +7493,23 @@ const mainUrl = (flag, settings) => {
 	const url = urls.find(({ host }) => !/^(?:127\.|localhost$|\[::1\]$)/.test(host)) ?? urls[0];
 	return url && { ...url, address: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_6__/* .bareHost */ .n0)(url.host) };
 };
-const settingsIn = (unitText) => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .resolveSettings */ .Mo)({ argv: (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(unitText) ?? [] });
+const settingsFromUnit = (unitText) => (0,_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .resolveSettings */ .Mo)({ argv: (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(unitText) ?? [] });
 const serviceLines = (unitText) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).filter(({ section }) => section === 'Service');
-const inputsFromUnit = (unitText, settings = settingsIn(unitText)) => {
+const inputsFromUnit = (unitText, settings = settingsFromUnit(unitText)) => {
 	const lines = serviceLines(unitText);
 	const line = (name) => lines.findLast(({ key }) => key === name)?.value;
 	const client = mainUrl('advertise-client-urls', settings);
 	// A member that has moved keeps its first advertised peer URL, which etcd no longer reads.
 	const peer = mainUrl('listen-peer-urls', settings) ?? mainUrl('initial-advertise-peer-urls', settings);
-	const words = addressWordsIn(unitText);
+	const addressOptions = parseAddressOptions(unitText);
 	return {
-		...(0,_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .directoriesIn */ .v2)(settings),
-		...metricsInputsFromSettings(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .inUrl */ .Hc)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .localAddress */ .q8)({ ...words, address: client?.address ?? '' }))),
+		...(0,_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .directoryInputs */ .fl)(settings),
+		...metricsInputsFromSettings(settings, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .urlHost */ .cz)((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .localAddress */ .q8)({ ...addressOptions, address: client?.address ?? '' }))),
 		settings,
-		words,
+		words: addressOptions,
 		name: settings.get('name').value,
 		address: client?.address,
-		log: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutEndingSlashes */ .Hj)(settings.value('wal-dir')),
+		log: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .withoutTrailingSlashes */ .A$)(settings.value('wal-dir')),
 		serviceUser: line('User') || 'root',
 		clientPort: client?.port,
 		peerPort: peer?.port,
@@ -7516,17 +7518,17 @@ const inputsFromUnit = (unitText, settings = settingsIn(unitText)) => {
 		keepProxy: !line('UnsetEnvironment')?.includes('HTTPS_PROXY'),
 	};
 };
-const addressWordsIn = (unitText) => {
+const parseAddressOptions = (unitText) => {
 	const words = unitText
 		.split('\n')
-		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .ADDRESSES */ .FV))
+		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .ADDRESSES_COMMENT */ .NA))
 		?.split(' ') ?? [];
 	const [listen, peers] = ['listen=', 'peer='].map((key) => {
 		const addresses = words
 			.find((word) => word.startsWith(key))
 			?.slice(key.length)
 			.split('+', 16);
-		return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .inUrl */ .Hc)(one)}`))
+		return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .urlHost */ .cz)(one)}`))
 			? addresses
 			: undefined;
 	});
@@ -7536,31 +7538,32 @@ const addressWordsIn = (unitText) => {
 	};
 };
 const hasAddressesOf = (unitText, member) => {
-	const { address, words } = inputsFromUnit(unitText);
-	return address === member.address && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .addressWords */ .SW)({ address, ...words }) === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .addressWords */ .SW)(member);
+	const { address, words: addressOptions } = inputsFromUnit(unitText);
+	return (address === member.address &&
+		(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .formatAddressOptions */ .Qt)({ address, ...addressOptions }) === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_7__/* .formatAddressOptions */ .Qt)(member));
 };
 const metricsInputsFromSettings = (settings, host) => {
 	const urls = settings.urls('listen-metrics-urls');
 	const ports = urls.flatMap((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .readMetricsUrl */ .D0)(url)?.port ?? []);
 	const metricsPort = [_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip, ...ports].find((port) => urls.some((url) => (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .coversLoopback */ .W4)(url, port)));
 	const metricsUrls = urls
-		// The action puts its own URL first by itself.
+		// etcd-deploy adds its own URL at the front, so that URL is not part of the input.
 		.filter((url, index) => index > 0 || url !== (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsUrlAt */ .u7)(metricsPort))
 		.map((url) => url.replace(`//${host}:`, `//${_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .OWN_ADDRESS */ .GO}:`));
 	return { metricsPort, metricsUrls };
 };
 const RESOURCE_SETTING = /^(?:Nice|Slice|TasksMax|LimitMEMLOCK|LimitNPROC|(?:CPU|IO|NUMA)\w+|Memory(?:Min|Low|High|Max|SwapMax))$/;
-const inheritFrom = (unitText, names, settings = settingsIn(unitText)) => {
-	const { clientPort, peerPort, words } = inputsFromUnit(unitText, settings);
+const inheritFrom = (unitText, names, settings = settingsFromUnit(unitText)) => {
+	const { clientPort, peerPort, words: addressOptions } = inputsFromUnit(unitText, settings);
 	const host = mainUrl('advertise-client-urls', settings)?.host;
 	const flags = names.flatMap((name) => {
 		const { value } = settings.get(name);
 		return value === undefined ? [] : [{ name, value }];
 	});
-	// What `listen=` and `peer=` have made is not the other tool's any more.
+	// URLs that come from `listen=` and `peer=` are not inherited from the other tool.
 	const isReplaced = (flag) => flag === 'listen-peer-urls'
-		? Object.keys(words).length > 0
-		: flag === 'listen-client-urls' && 'listen' in words;
+		? Object.keys(addressOptions).length > 0
+		: flag === 'listen-client-urls' && 'listen' in addressOptions;
 	const urls = _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .URL_FLAGS */ .Ao.filter((name) => !isReplaced(name)).map((name) => {
 		const port = name === 'listen-peer-urls' ? peerPort : clientPort;
 		const templates = settings
@@ -7576,11 +7579,11 @@ const inheritFrom = (unitText, names, settings = settingsIn(unitText)) => {
 		lines: lines.map(({ key, value }) => `${key}=${value}`),
 	};
 };
-const inheritedIn = (unitText) => {
+const inheritedFromUnit = (unitText) => {
 	const names = unitText
 		.split('\n')
-		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .INHERITED */ .N6))
-		?.slice(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .INHERITED */ .N6.length);
+		.find((line) => line.startsWith(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .INHERITED_COMMENT */ .jY))
+		?.slice(_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .INHERITED_COMMENT */ .jY.length);
 	return names === undefined ? undefined : inheritFrom(unitText, names.trim().split(' '));
 };
 
@@ -7592,15 +7595,15 @@ const inheritedIn = (unitText) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Bl: function() { return /* binding */ renderUnit; },
-/* harmony export */   FV: function() { return /* binding */ ADDRESSES; },
-/* harmony export */   N6: function() { return /* binding */ INHERITED; },
+/* harmony export */   NA: function() { return /* binding */ ADDRESSES_COMMENT; },
 /* harmony export */   RR: function() { return /* binding */ sandboxLines; },
 /* harmony export */   hk: function() { return /* binding */ unitRequiresWal; },
+/* harmony export */   jY: function() { return /* binding */ INHERITED_COMMENT; },
 /* harmony export */   ru: function() { return /* binding */ isOurUnit; }
 /* harmony export */ });
 /* unused harmony export walGuardLines */
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
 /* harmony import */ var _settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
@@ -7613,14 +7616,14 @@ const inheritedIn = (unitText) => {
 
 const walGuardLines = (layout) => [
 	...(layout.walDir === '' ? [] : [`RequiresMountsFor=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW)(layout.walDir)}`]),
-	`AssertPathExists=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout))}`,
+	`AssertPathExists=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout))}`,
 ];
-const unitRequiresWal = (unitText, layout) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).some(({ section, key, value }) => section === 'Unit' && key === 'AssertPathExists' && value === (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)));
+const unitRequiresWal = (unitText, layout) => (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(unitText).some(({ section, key, value }) => section === 'Unit' && key === 'AssertPathExists' && value === (0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)));
 const sandboxLines = ({ layout, etcd }) => {
 	const paths = [layout.binDir, layout.caDir, layout.dataDir, layout.walDir].filter((path) => path !== '');
 	const usesNoneOf = (...roots) => !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)));
 	// etcd creates its first log next to the log's directory.
-	const log = (layout.isLogInWalDir && (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(layout.walDir)) || layout.walDir;
+	const log = (layout.isLogInWalDir && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(layout.walDir)) || layout.walDir;
 	const writable = [layout.dataDir, log].filter((path) => path !== '').map(_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quoteWord */ .XW);
 	// Only root may bind ports below 1024.
 	const capability = Math.min(etcd.clientPort, etcd.peerPort) < 1024 ? 'CAP_NET_BIND_SERVICE' : '';
@@ -7657,19 +7660,19 @@ const sandboxLines = ({ layout, etcd }) => {
 		'UMask=0077',
 	];
 };
-const INHERITED = '# Taken over from another unit. These flags stay unless etcd-args sets them:';
+const INHERITED_COMMENT = '# Taken over from another unit. These flags stay unless etcd-args sets them:';
 const inheritedLines = (desired, member) => {
 	const inherited = (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .inheritedBy */ ._A)(desired, member);
 	return inherited
-		? [...inherited.lines, [INHERITED, ...inherited.flags.map(({ name }) => name)].join(' ')]
+		? [...inherited.lines, [INHERITED_COMMENT, ...inherited.flags.map(({ name }) => name)].join(' ')]
 		: [];
 };
-const ADDRESSES = '# These addresses stay unless its line in hosts has others:';
-const isOurUnit = (text) => text.split('\n').includes(_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc);
+const ADDRESSES_COMMENT = '# These addresses stay unless its line in hosts has others:';
+const isOurUnit = (text) => text.split('\n').includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc);
 const renderUnit = (desired, member, options) => {
 	const { layout, etcd } = desired;
 	return [
-		_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc,
+		_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc,
 		'[Unit]',
 		'Description=Etcd Server',
 		'After=network.target',
@@ -7683,8 +7686,8 @@ const renderUnit = (desired, member, options) => {
 		...(layout.serviceUser === 'root' ? [] : [`User=${layout.serviceUser}`, `Group=${layout.serviceUser}`]),
 		`WorkingDirectory=${(0,_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .quotePath */ .WG)(layout.dataDir)}`,
 		...inheritedLines(desired, member),
-		...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .addressWords */ .SW)(member) === '' ? [] : [`${ADDRESSES} ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .addressWords */ .SW)(member)}`]),
-		_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .execStart */ .WO.render((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'), (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member, options)),
+		...((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAddressOptions */ .Qt)(member) === '' ? [] : [`${ADDRESSES_COMMENT} ${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .formatAddressOptions */ .Qt)(member)}`]),
+		_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .execStart */ .WO.render((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd'), (0,_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member, options)),
 		'Restart=always',
 		'RestartSec=15',
 		'# A member is ready only once it has a quorum: killing it after 90 s would keep a cluster with few members up',
@@ -8422,7 +8425,7 @@ const healthNextStep = (verdict, { askedFrom }) => {
 	if (verdict.divergence !== undefined)
 		return _cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_2__/* .DIVERGED_STEP */ .oJ;
 	if (worksWithOldMembers(verdict))
-		return _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OLD_MEMBERS_STEP */ .RK;
+		return _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OUTDATED_LIST_STEP */ .dk;
 	const hasProblem = (kind) => verdict.problems.some((problem) => problem.kind === kind);
 	const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm);
 	const onLogin = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .stepOnAuthenticationError */ .e2)((0,_verdict_js__WEBPACK_IMPORTED_MODULE_5__/* .problemTexts */ .iy)(verdict.problems).join('\n'));
@@ -8611,7 +8614,7 @@ const historyCause = (examination, database, naming) => {
 	const compact = ['--', 'compact', String(database.revision), '--physical', '--command-timeout', '10m'];
 	const now = alarms.includes('NOSPACE')
 		? _rules_database_js__WEBPACK_IMPORTED_MODULE_7__/* .RECOVER */ .PC
-		: `run ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'etcdctl', compact)} to delete the history, and then ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'defrag', ['--defrag-threshold', _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .ANY_GAIN */ .zt])}`;
+		: `run ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'etcdctl', compact)} to delete the history, and then ${(0,_wording_js__WEBPACK_IMPORTED_MODULE_10__/* .commandFor */ .Fw)(naming, 'defrag', ['--defrag-threshold', _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py])}`;
 	return {
 		kind: isCompacted ? 'long-history' : 'no-compaction',
 		members: [],
@@ -9292,8 +9295,8 @@ const NOT_DEFRAGMENTING = (0,rule/* memberRule */.Rc)({
 	})),
 });
 
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/health/service-state.ts
 var service_state = __webpack_require__(5565);
 ;// CONCATENATED MODULE: ./src/health/rules/disk-space.ts
@@ -9324,7 +9327,7 @@ const ROOM_ON_DISK = (0,rule/* memberRule */.Rc)({
 		// By default, the WAL is inside the data directory.
 		const distinct = problems.filter(({ path, condition, isFatal }, index) => !problems
 			.slice(0, index)
-			.some((outer) => (0,places/* isWithin */.UO)(path, outer.path) && outer.condition === condition && outer.isFatal === isFatal));
+			.some((outer) => (0,paths/* isWithin */.UO)(path, outer.path) && outer.condition === condition && outer.isFatal === isFatal));
 		return distinct.map(({ condition, evidence, next, nextRun, isFatal }) => {
 			const crashed = isFatal ? crashedServiceOf(member) : undefined;
 			return {
@@ -9563,7 +9566,7 @@ const RAFT_MEMBERS = (0,rule/* clusterRule */.pR)({
 	evaluate: (atOdds) => atOdds.flatMap(({ member, works, says }) => {
 		const finding = { kind: 'raft', members: [member], ...(0,health_finding/* memberCause */.Of)(member, says) };
 		if (works === 'no')
-			return { ...finding, severity: 'error', ...raft_members/* OLD_MEMBERS_STEP */.RK };
+			return { ...finding, severity: 'error', ...raft_members/* OUTDATED_LIST_STEP */.dk };
 		const next = 'to prevent that, run deploy before you restart it';
 		return works === 'until-restart'
 			? { ...finding, severity: 'warning', next, nextRun: (0,failure/* runOf */.ng)('deploy') }
@@ -10659,8 +10662,8 @@ const FEW_FREE_PAGES = (0,_rule_js__WEBPACK_IMPORTED_MODULE_3__/* .memberRule */
 			...(hasSpaceAlarm(input)
 				? { next: RECOVER, nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', { 'recover-space': 'true' }) }
 				: {
-					next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .ANY_GAIN */ .zt}`}`,
-					nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', meetsDefault ? {} : { 'defrag-threshold': _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .ANY_GAIN */ .zt }),
+					next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py}`}`,
+					nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .runOf */ .ng)('defrag', meetsDefault ? {} : { 'defrag-threshold': _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_0__/* .MIN_DEFRAG_THRESHOLD */ .Py }),
 				}),
 		};
 	}),
@@ -11773,7 +11776,7 @@ const commandFor = ({ clusterName }, subcommand, args) => (0,_advised_command_js
 /* unused harmony export tlsPaths */
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(90863);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
 
 
@@ -11797,7 +11800,7 @@ const toolkitOf = ({ discovery }) => typeof discovery?.toolkit === 'object' ? di
 const canQuery = ({ discovery }) => typeof discovery?.toolkit !== 'string';
 const clientFiles = (site) => {
 	const toolkit = toolkitOf(site);
-	const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(site.layout);
+	const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(site.layout);
 	return toolkit ? tlsPaths(toolkit) : { ca, certificate, key };
 };
 const withClientFiles = (argv, { ca, certificate, key, isUnverified }) => /^--endpoints=(?!http:)/.test(argv[1] ?? '')
@@ -11806,7 +11809,7 @@ const withClientFiles = (argv, { ca, certificate, key, isUnverified }) => /^--en
 		: [`--cacert=${ca}`, ...(certificate === '' ? [] : [`--cert=${certificate}`, `--key=${key}`])]))
 	: argv;
 const withDetours = (detours, word) => word.startsWith('--endpoints=')
-	? detours.reduce((text, { to, via }) => text.replaceAll(`//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .inUrl */ .Hc)(to)}:`, `//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .inUrl */ .Hc)(via)}:`), word)
+	? detours.reduce((text, { to, via }) => text.replaceAll(`//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(to)}:`, `//${(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .urlHost */ .cz)(via)}:`), word)
 	: word;
 const withEndpointAsAsked = ({ detours }, [, word = ''], json) => {
 	if (detours === undefined)
@@ -11819,7 +11822,7 @@ const toolCommand = ({ layout, discovery, detours }, [name, ...given]) => {
 	const words = given.map((word, index) => (index === 0 && detours ? withDetours(detours, word) : word));
 	const tool = name === 'etcdutl' ? name : 'etcdctl';
 	if (discovery === undefined)
-		return [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...words];
+		return [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, tool), ...words];
 	const { toolkit } = discovery;
 	if (typeof toolkit === 'string')
 		return ['sh', '-c', 'printf "Error: %s\\n" "$0" >&2; exit 127', toolkit];
@@ -11828,7 +11831,7 @@ const toolCommand = ({ layout, discovery, detours }, [name, ...given]) => {
 	if (command !== 'snapshot')
 		return [...memberPrefix(toolkit), ...program, ...words];
 	const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6';
-	return [...memberPrefix(toolkit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(file)), ...program, ...words.slice(0, -1), snapshot];
+	return [...memberPrefix(toolkit, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(file)), ...program, ...words.slice(0, -1), snapshot];
 };
 const loginPrefix = ({ login }, argv, isVerified) => {
 	if (!login || !argv[1]?.startsWith('--endpoints=') || argv.some((word) => word.startsWith('--user=')))
@@ -11865,7 +11868,7 @@ const commandAt = (site, argv, isPasswordVerified = false) => [
 /* harmony export */   tF: function() { return /* binding */ stopSurvivor; }
 /* harmony export */ });
 /* unused harmony export parseSyncTimes */
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
@@ -11896,7 +11899,7 @@ const forceNewCluster = async (site, { id, at, timeoutMs, members, mark }) => {
 			serviceName,
 			serviceUser,
 			dataDir,
-			(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout),
+			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout),
 			`kept-${id}-${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at)}`,
 			String(Math.ceil(timeoutMs / 1000)),
 			members ?? '',
@@ -11946,7 +11949,7 @@ const readDataExcerpts = async (site) => {
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'read the log position of its member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['data-excerpts'],
-		args: [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(site.layout), databasePath(site.layout)],
+		args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(site.layout), databasePath(site.layout)],
 		timeoutMs: 120_000,
 		mostBytes: 4 * 1024 * 1024,
 	});
@@ -11966,8 +11969,8 @@ const retireRemovedMember = async (site, { id, at }) => {
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'rename the data directory of a removed member',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['set-aside'],
-		args: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .hasForeignDirectories */ .Kw)(layout)
-			? [layout.serviceName, layout.dataDir, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout), id, (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at), 'adopted']
+		args: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .hasForeignDirectories */ .Kw)(layout)
+			? [layout.serviceName, layout.dataDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout), id, (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at), 'adopted']
 			: [layout.serviceName, layout.dataDir, layout.walDir, id, (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .fileTimestamp */ .NQ)(at)],
 		timeoutMs: 120_000,
 		what: 'cannot rename the data directory of the removed member',
@@ -11983,8 +11986,8 @@ const measureSyncTimes = async (site, markerDir = _temporary_js__WEBPACK_IMPORTE
 	const result = await site.run({
 		label: 'check how fast its disk is',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['sync-times'],
-		args: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .hasForeignDirectories */ .Kw)(layout)
-			? [serviceUser, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout)) || dataDir, ...amount, 'adopted', markerDir]
+		args: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .hasForeignDirectories */ .Kw)(layout)
+			? [serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout)) || dataDir, ...amount, 'adopted', markerDir]
 			: [serviceUser, walDir || dataDir, ...amount, '', markerDir],
 		timeoutMs: 30_000,
 	});
@@ -12015,7 +12018,7 @@ const parseSyncTimes = (text) => text.split('\n').flatMap((line) => {
 /* harmony export */   v_: function() { return /* binding */ inspectServiceAndData; },
 /* harmony export */   zX: function() { return /* binding */ findDestroyed; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
@@ -12031,8 +12034,8 @@ const parseSyncTimes = (text) => text.split('\n').flatMap((line) => {
 
 const TIMEOUT_MS = 600_000;
 const destroyScriptArguments = ({ serviceName, dataDir, logDir }) => [
-	`${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}`,
-	_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
+	`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}`,
+	_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
 	serviceName,
 	dataDir,
 	logDir,
@@ -12043,7 +12046,7 @@ const findDestroyed = async (session) => {
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_5__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['destroy-markers'],
-		args: [_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$],
+		args: [_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$],
 		timeoutMs: 30_000,
 	});
 	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout).map((note) => ({
@@ -12079,16 +12082,16 @@ const inspectServiceAndData = async (session, home) => {
 		isActive: coded('active').length > 0,
 		isMoving: coded('moving').length > 0,
 		isEnabled: coded('enabled').length > 0,
-		isFenced: coded('fenced').length > 0,
+		isStartBlocked: coded('fenced').length > 0,
 		keepsDropIn: coded('keeps-drop-in').length > 0,
 		wantedBy: units('wanted'),
 		dependents: texts('dependent'),
 		hasOurFiles: coded('ours').length > 0,
 		data: texts('data'),
-		setAside: texts('aside'),
-		fixed: texts('fixed'),
+		oldData: texts('aside'),
+		unrenamable: texts('fixed'),
 		addresses: texts('address'),
-		notedClusterId: texts('note').flatMap((note) => (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .clusterIdInNote */ .bE)(note) || [])[0] ?? '',
+		recordedClusterId: texts('note').flatMap((note) => (0,_history_js__WEBPACK_IMPORTED_MODULE_4__/* .clusterIdInNote */ .bE)(note) || [])[0] ?? '',
 		logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
 		pages: lines.filter((line) => /^\d/.test(line)),
 	};
@@ -12363,7 +12366,7 @@ const linesIn = (stdout) => stdout.split('\n').filter((line) => line !== '');
 /* harmony export */   yw: function() { return /* binding */ ensureUser; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
@@ -12410,7 +12413,7 @@ const putFiles = async (session, files) => {
 	const { path } = files.find(isNamedInError) ?? files[0];
 	throw (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .commandFailure */ ._I)(session, `cannot write ${path}`, result, {
 		21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
-		22: { why: `its directory ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(path)} does not exist`, state: OLD_KEPT },
+		22: { why: `its directory ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path)} does not exist`, state: OLD_KEPT },
 		23: { state: OLD_KEPT },
 		24: { why: 'the transfer was cut off', state: OLD_KEPT, ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
 		25: { state: 'files named before it may already be the new ones', ..._failure_js__WEBPACK_IMPORTED_MODULE_2__/* .RETRY */ .p6 },
@@ -12421,14 +12424,14 @@ const correctKeyAndEnableService = async (site) => {
 	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: 'correct modes, owners and the start at boot',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['fix-key-and-enable'],
-		args: [layout.serviceName, layout.serviceUser, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).serverKey],
+		args: [layout.serviceName, layout.serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).serverKey],
 		timeoutMs: 30_000,
 	});
 };
 const ensureDirectories = async (site) => {
 	const { binDir, caDir, dataDir, walDir, serviceUser, serviceName, adopted, inheritsDirectories, isLogInWalDir, } = site.layout;
 	// Another tool's directories stay as they are.
-	const shared = [binDir, adopted ? (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dropIn) : caDir];
+	const shared = [binDir, adopted ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)({ serviceName }).dropIn) : caDir];
 	const own = (adopted ? [] : [dataDir, walDir])
 		.filter((path) => path !== '')
 		.sort((a, b) => a.length - b.length);
@@ -12439,7 +12442,7 @@ const ensureDirectories = async (site) => {
 			serviceUser,
 			...shared.flatMap((path) => ['shared', '755', 'root', path]),
 			// etcd creates its first WAL next to the WAL directory.
-			...(isLogInWalDir && (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(walDir) !== '' ? ['parent', '700', serviceUser, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(walDir)] : []),
+			...(isLogInWalDir && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir) !== '' ? ['parent', '700', serviceUser, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir)] : []),
 			...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
 		],
 		timeoutMs: 30_000,
@@ -12454,14 +12457,14 @@ const ensureDirectories = async (site) => {
 	});
 	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout);
 };
-const writeBootstrapMarker = (site, text) => writeNote(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .bootstrapMarkerPath */ .iI)(site.layout.serviceName), text);
-const writeDowngradeNote = (site) => writeNote(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeNotePath */ .lx)(site.layout.serviceName), 'to be cancelled\n');
-const removeDowngradeNote = (site) => removeNote(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeNotePath */ .lx)(site.layout.serviceName));
-const usersNotePath = ({ layout }) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${layout.serviceName}/users`;
+const writeBootstrapMarker = (site, text) => writeNote(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .bootstrapMarkerPath */ .iI)(site.layout.serviceName), text);
+const writeDowngradeNote = (site) => writeNote(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName), 'to be cancelled\n');
+const removeDowngradeNote = (site) => removeNote(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .downgradeMarkerPath */ .f$)(site.layout.serviceName));
+const usersNotePath = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${layout.serviceName}/users`;
 const writeUsersNote = (site) => writeNote(site, usersNotePath(site), 'to be tried\n');
 const removeUsersNote = (site) => removeNote(site, usersNotePath(site));
 const writeNote = async (session, path, text) => {
-	const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(path);
+	const folder = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path);
 	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, {
 		label: `create ${folder}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['make-state-directory'],
@@ -12502,7 +12505,7 @@ const readPublicFile = async (session, path) => {
 	return code === 0 ? stdout : '';
 };
 const removeRetiredUnit = async (site, unit) => {
-	const path = `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC}/${unit}`;
+	const path = `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC}/${unit}`;
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: `remove ${path}`,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['remove-retired-unit'],
@@ -12513,7 +12516,7 @@ const removeRetiredUnit = async (site, unit) => {
 };
 const OLD_UNIT_KEPT = 'the old unit is untouched';
 const putUnit = async (site, text, unitDir) => {
-	const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(site.layout, unitDir);
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(site.layout, unitDir);
 	const content = Buffer.from(text);
 	await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(site, {
 		label: `write ${path} and have systemd read it`,
@@ -12564,7 +12567,7 @@ const ensureUser = async (session, user) => {
 /* harmony export */   uS: function() { return /* binding */ readService; }
 /* harmony export */ });
 /* unused harmony exports parseCandidates, parseService */
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(2831);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
@@ -12592,7 +12595,7 @@ const findEtcds = async (session) => {
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
 		label: 'look for etcd',
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh['find-etcds'],
-		args: [_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC],
+		args: [_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC],
 		...LIMITS,
 	});
 	const candidates = parseCandidates(stdout);
@@ -12684,7 +12687,7 @@ const readService = async (session, serviceName) => {
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_6__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_7__.sh['read-service'],
-		args: [serviceName, _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC],
+		args: [serviceName, _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC],
 		...LIMITS,
 	});
 	return parseService(serviceName, stdout);
@@ -12703,7 +12706,7 @@ const parseService = (serviceName, text) => {
 		group,
 		// A user that does not exist keeps its name, with which nothing can be run.
 		rights: { pid: 0, uid: uid ? Number(uid) : user, gid: gid ? Number(gid) : group, groups, container: '' },
-		...(born > 0 && { born }),
+		...(born > 0 && { startedAt: born }),
 	};
 };
 
@@ -12723,7 +12726,7 @@ const parseService = (serviceName, text) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(23703);
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
 /* harmony import */ var _restore_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(30132);
@@ -12762,7 +12765,7 @@ const parseHostHistory = (serviceName, all) => {
 	const destroyedOthers = members.filter((member) => member !== destroyed);
 	const record = (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('restored')[0]?.[0]);
 	const unfinished = (0,_restore_js__WEBPACK_IMPORTED_MODULE_4__/* .tryParseRestoreRecord */ .Uj)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('restoring')[0]?.[0]));
-	const oldData = all('aside').flatMap(([path = '']) => ((0,_cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__/* .timeSetAside */ .ei)(path) === '' ? [] : path));
+	const oldData = all('aside').flatMap(([path = '']) => ((0,_cluster_data_old_data_js__WEBPACK_IMPORTED_MODULE_6__/* .oldDataTime */ .XQ)(path) === '' ? [] : path));
 	const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .fromBase64 */ .Ey)(all('switched')[0]?.[0]))?.[0];
 	return {
 		...(unprovenSwitch && { unprovenSwitch }),
@@ -12782,7 +12785,7 @@ const readOldRevisionSources = async (session, { serviceName, dataDir, clusterId
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, {
 		label,
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['last-revision'],
-		args: [`${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}`, dataDir, clusterId],
+		args: [`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}`, dataDir, clusterId],
 		timeoutMs: 60_000,
 		mostBytes: 4 * 1024 * 1024,
 	});
@@ -12798,7 +12801,7 @@ const readOldRevisionSources = async (session, { serviceName, dataDir, clusterId
 	]);
 	return { noted, pages };
 };
-const sinceRestore = async (session, { serviceName, snapshotDir, clusterId }, stateDir = _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$) => {
+const sinceRestore = async (session, { serviceName, snapshotDir, clusterId }, stateDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$) => {
 	const label = 'read the time of the last restore';
 	const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId];
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_3__/* .runScript */ .j3)(session, { label, script: _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['since-restore'], args, timeoutMs: 30_000 });
@@ -12927,7 +12930,7 @@ const parseLockHolder = (coded) => Object.fromEntries(['run', 'actor', 'since', 
 /* harmony export */ });
 /* unused harmony export decodeSocket */
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
 /* harmony import */ var _parse_facts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(34368);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
@@ -13032,8 +13035,8 @@ const queryHostSignals = async (site, recentSeconds, paths, { lock = '', turn = 
 	return { facts: runningFactsIn(site, stdout), stdout };
 };
 const runningCommand = ({ layout }, script, more = []) => {
-	const { serverCertificate, ca } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
-	const args = [layout.serviceName, serverCertificate, ca, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout), _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$, ...more];
+	const { serverCertificate, ca } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
+	const args = [layout.serviceName, serverCertificate, ca, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout), _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$, ...more];
 	return { label: 'read what runs', script, args, timeoutMs: 15_000 };
 };
 const runningFactsIn = (site, stdout) => {
@@ -13068,7 +13071,7 @@ const runningFactsIn = (site, stdout) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(23626);
 /* harmony import */ var _cluster_facts_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57033);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48992);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
 
@@ -13139,12 +13142,12 @@ const parseRunningEtcds = (all) => {
 			argv: (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .decodeArgv */ .Xd)(line),
 			...startDetails(pid),
 			...(byHand ? { byHand } : {}),
-			...(etcdUnits.get(owner.unit)?.startsWith(_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc) && { hasOurUnit: true }),
+			...(etcdUnits.get(owner.unit)?.startsWith(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_HEADING */ .wc) && { hasOurUnit: true }),
 		};
 	})
 		.filter(({ argv }) => !isOurTemporaryEtcd(argv));
 };
-const isOurTemporaryEtcd = (argv) => argv.some((word) => word.startsWith(`--data-dir=${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .SCRATCH */ .Zc}-`) || word === '--version');
+const isOurTemporaryEtcd = (argv) => argv.some((word) => word.startsWith(`--data-dir=${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .SCRATCH_DIR_PREFIX */ .Mq}-`) || word === '--version');
 const parseDormantEtcds = (all, runningUnits) => {
 	const states = parseUnitStates(all('unit-show'));
 	const startDetails = startDetailsLookup(all);
@@ -13221,7 +13224,7 @@ const startDetailsLookup = (all) => {
 };
 const parseAssignments = (text) => Object.fromEntries(text
 	.split('\n')
-	.flatMap((line) => (0,_cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__/* .assignmentsIn */ .s)(line, ''))
+	.flatMap((line) => (0,_cluster_facts_environment_file_js__WEBPACK_IMPORTED_MODULE_4__/* .parseEnvironmentFile */ .F)(line, ''))
 	.map(({ name, value }) => [name, value]));
 const parseEtcdVariables = (text) => Object.fromEntries(text
 	.split('\n')
@@ -13247,10 +13250,10 @@ __webpack_require__.d(__webpack_exports__, {
 
 // UNUSED EXPORTS: estimateClockSkew, filesByRole, parseAccount, parseExposed, parseOffers
 
-// EXTERNAL MODULE: ./src/cluster/facts/loaded.ts
-var loaded = __webpack_require__(80945);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/facts/file-changes.ts
+var file_changes = __webpack_require__(69854);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var cluster_paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
@@ -13353,7 +13356,7 @@ const FILE_LABELS = {
 	peerKey: 'key',
 };
 const filesByRole = (layout, fileAt) => {
-	const paths = (0,places/* tlsFilePaths */.kT)(layout);
+	const paths = (0,cluster_paths/* tlsFilePaths */.kT)(layout);
 	const placed = (role) => {
 		const file = fileAt(FILE_LABELS[role], paths[role]);
 		return file && { path: paths[role], ...file };
@@ -13375,7 +13378,7 @@ const parseFacts = (input) => {
 	const account = parseAccount(first('user'));
 	const [deleted, rewritable] = first('deleted') ?? [];
 	const hasStoppedUnit = process === undefined && output.texts.has('unit');
-	const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === (0,places/* unitName */.Cq)(layout) ? [dir] : []));
+	const unitHolds = all('holds').flatMap(([unit, dir = '']) => (unit === (0,cluster_paths/* unitName */.Cq)(layout) ? [dir] : []));
 	return (0,host_history/* withoutUncoveredUnit */.MB)({
 		member,
 		init: first('init')?.[0] ?? '',
@@ -13385,7 +13388,7 @@ const parseFacts = (input) => {
 		service: {
 			...(0,service/* parseServiceState */.Et)(values('show')),
 			...(first('unit-loaded') && { needsReload: false }),
-			unit: parseFile(output, 'unit', (0,places/* unitPath */._c)(layout)),
+			unit: parseFile(output, 'unit', (0,cluster_paths/* unitPath */._c)(layout)),
 		},
 		process,
 		binaries,
@@ -13471,9 +13474,9 @@ const parseDirectories = ({ all, values, stats }, { layout, tempDir, snapshotDir
 		walDir: layout.walDir === '' ? undefined : directory('wal', layout.walDir),
 		binDir: directory('bin', layout.binDir),
 		caDir: directory('ca', layout.caDir),
-		unitDir: directory('unit', places/* UNIT_DIR */.vC),
+		unitDir: directory('unit', cluster_paths/* UNIT_DIR */.vC),
 		tempDir: directory('temp', tempDir),
-		...(rows.has('state') ? { stateDir: directory('state', `${places/* STATE_DIR */.e$}/${layout.serviceName}`) } : {}),
+		...(rows.has('state') ? { stateDir: directory('state', `${cluster_paths/* STATE_DIR */.e$}/${layout.serviceName}`) } : {}),
 		...(snapshotDir !== undefined && {
 			snapshotDir: { ...directory('snapshot', snapshotDir), ...(unmounted && { unmounted }) },
 		}),
@@ -13511,7 +13514,7 @@ const parseRaftSnapshotName = (file = '') => {
 		: { raftSnapshot: { term: BigInt(`0x${term}`).toString(), index: BigInt(`0x${index}`).toString() } };
 };
 const caChangedSinceStart = ({ all, first, values, stats }, layout) => {
-	const path = (0,places/* tlsFilePaths */.kT)(layout).ca;
+	const path = (0,cluster_paths/* tlsFilePaths */.kT)(layout).ca;
 	const recorded = parseRecordedChanges(all('loaded')).get(path);
 	if (recorded !== undefined)
 		return { caChangedSince: recorded };
@@ -13522,7 +13525,7 @@ const caChangedSinceStart = ({ all, first, values, stats }, layout) => {
 	};
 	if (file === undefined || Number.isNaN(file.changed + start.time))
 		return {};
-	return { caChangedSince: (0,loaded/* changedByTimes */.qc)(file, stats.get(layout.caDir)?.times ?? file, start) };
+	return { caChangedSince: (0,file_changes/* changedByTimes */.qc)(file, stats.get(layout.caDir)?.times ?? file, start) };
 };
 const parseRecordedChanges = (rows) => new Map(rows.map(([state, path = '']) => [path, state !== 'same']));
 const extractRecordedChanges = (text) => parseRecordedChanges([...text.matchAll(/^loaded\t(.*)$/gm)].map(([, row = '']) => row.split('\t')));
@@ -13719,8 +13722,8 @@ var external_node_crypto_ = __webpack_require__(77598);
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: external "node:stream"
 var external_node_stream_ = __webpack_require__(57075);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/failure.ts
 var failure = __webpack_require__(1633);
 // EXTERNAL MODULE: ./src/host/etcdctl.ts
@@ -13779,7 +13782,7 @@ const ELF_MACHINES = {
 	'0016': 's390x',
 	f300: 'riscv64',
 };
-const releasePath = ({ binDir, version, sha256 }) => `${binDir}/${places/* STORE */.er}/${(0,places/* releaseName */["do"])(version, sha256)}`;
+const releasePath = ({ binDir, version, sha256 }) => `${binDir}/${paths/* RELEASE_STORE */._}/${(0,paths/* releaseName */["do"])(version, sha256)}`;
 const releaseInstalled = async (session, place) => {
 	const result = await session.run({
 		label: `look for etcd ${place.version}`,
@@ -13791,7 +13794,7 @@ const releaseInstalled = async (session, place) => {
 };
 const uploadArchive = async (session, release) => {
 	const { version, sha256, size, timeoutMs } = release;
-	const store = `${release.binDir}/${places/* STORE */.er}`;
+	const store = `${release.binDir}/${paths/* RELEASE_STORE */._}`;
 	const work = `${store}/.upload-${(0,external_node_crypto_.randomBytes)(6).toString('hex')}`;
 	const starts = partOffsets(size);
 	// A part that is sent again replaces its earlier stream, so that it counts once.
@@ -13848,7 +13851,7 @@ const activateRelease = async (session, place) => {
 	const { stdout } = await (0,refusal/* runScript */.j3)(session, {
 		label: `switch to etcd ${place.version}`,
 		script: scripts.sh['activate-release'],
-		args: [place.binDir, places/* STORE */.er, (0,places/* releaseName */["do"])(place.version, place.sha256)],
+		args: [place.binDir, paths/* RELEASE_STORE */._, (0,paths/* releaseName */["do"])(place.version, place.sha256)],
 		timeoutMs: 30_000,
 		failures: ({ stderr }) => ({
 			21: {
@@ -13864,11 +13867,11 @@ const activateRelease = async (session, place) => {
 	});
 	return stdout.includes('changed');
 };
-const pruneReleases = async (site, keep, stateDir = places/* STATE_DIR */.e$) => {
+const pruneReleases = async (site, keep, stateDir = paths/* STATE_DIR */.e$) => {
 	const { stdout } = await (0,refusal/* runScript */.j3)(site, {
 		label: 'delete older releases',
 		script: scripts.sh['prune-releases'],
-		args: [site.layout.binDir, places/* STORE */.er, stateDir, ...keep.map((version) => `v${version}`)],
+		args: [site.layout.binDir, paths/* RELEASE_STORE */._, stateDir, ...keep.map((version) => `v${version}`)],
 		timeoutMs: 60_000,
 	});
 	return (0,etcdctl/* linesIn */.hl)(stdout);
@@ -13886,7 +13889,7 @@ const tryFlags = async (session, { binary, version, flags }) => {
 	const printed = stderr.replace(/^WARNING: Package .*\n(?:\t.*\n)*/, '');
 	const errorLine = printed.trim().split('\n')[0] || `exit status ${code}`;
 	// These codes mean that timeout(1) could not start the program, so etcd never saw the flags.
-	const execError = code === 126 || code === 127 ? (0,etcdctl/* explainExecError */.Jq)(errorLine, (0,places/* folderOf */.yS)(binary)) : undefined;
+	const execError = code === 126 || code === 127 ? (0,etcdctl/* explainExecError */.Jq)(errorLine, (0,paths/* parentOf */.gN)(binary)) : undefined;
 	if (execError) {
 		throw new failure/* Failure */.HR({
 			what: `etcd ${version} cannot be started on the host`,
@@ -13930,7 +13933,7 @@ const tryFlags = async (session, { binary, version, flags }) => {
 /* harmony export */ });
 /* unused harmony export parseRestoreTraces */
 /* harmony import */ var _cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(71959);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(63869);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
@@ -13945,9 +13948,9 @@ const tryFlags = async (session, { binary, version, flags }) => {
 
 const restoreScriptArguments = (layout) => {
 	const { serviceName, serviceUser, dataDir } = layout;
-	const log = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .walFolder */ .F9)(layout);
+	const log = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .walDirFlag */ .iE)(layout);
 	return [
-		`${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}`,
+		`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}`,
 		serviceName,
 		serviceUser,
 		dataDir,
@@ -13999,7 +14002,7 @@ const parseRestoreRecord = (member, text) => {
 	if (record)
 		return record;
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
-		what: `the record of an earlier restore in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be read`,
+		what: `the record of an earlier restore in ${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be read`,
 		where: member,
 		next: 'use the version of the action that wrote it, or see docs/restore.md#an-interrupted-restore',
 	});
@@ -14011,9 +14014,9 @@ const parseRestoreTraces = (member, stdout) => {
 	return {
 		member,
 		...(record !== undefined && { record: parseRestoreRecord(member, record) }),
-		fixed: values('fixed'),
-		closed: values('closed'),
-		leftBytes: (Number(values('left')[0]) || 0) * 1024,
+		unrenamable: values('fixed'),
+		unwritable: values('closed'),
+		leftoverBytes: (Number(values('left')[0]) || 0) * 1024,
 	};
 };
 const readRestoreTraces = async (site) => parseRestoreTraces(site.member, await runRestoreScript(site, {
@@ -14021,7 +14024,7 @@ const readRestoreTraces = async (site) => parseRestoreTraces(site.member, await 
 	script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-inspect'],
 }));
 const readUnfinishedRestores = async (session) => {
-	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-records'], args: [_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$], timeoutMs: 3000 };
+	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_6__.sh['restore-records'], args: [_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$], timeoutMs: 3000 };
 	const { stdout } = await (0,_refusal_js__WEBPACK_IMPORTED_MODULE_4__/* .runScript */ .j3)(session, { label: 'look for an unfinished restore', ...command });
 	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_3__/* .linesIn */ .hl)(stdout).map((line) => parseRestoreRecord(session.member, line));
 };
@@ -14119,7 +14122,7 @@ const putOldDataBack = (site, { suffix, wasRunning }, { keepsRecord = false } = 
 /* harmony export */   x2: function() { return /* binding */ lockFailures; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _files_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(73285);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
@@ -14132,19 +14135,19 @@ const putOldDataBack = (site, { suffix, wasRunning }, { keepsRecord = false } = 
 
 
 
-const ROOTS = { stateDir: _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$, unitDir: _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC };
+const ROOTS = { stateDir: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$, unitDir: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC };
 const rollStateDir = ({ serviceName }, { stateDir } = ROOTS) => `${stateDir}/${serviceName}`;
 const rolledFiles = (layout, { unitDir } = ROOTS) => {
 	if (layout.adopted) {
-		const { dropIn, config } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout, unitDir);
+		const { dropIn, config } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout, unitDir);
 		return [
 			{ name: 'config', path: config, mode: '640', owner: `root:${layout.adopted.serviceGroup}` },
 			{ name: 'unit', path: dropIn, mode: '644', owner: 'root' },
 		];
 	}
-	const { ca, serverCertificate, serverKey } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout);
+	const { ca, serverCertificate, serverKey } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout);
 	return [
-		{ name: 'unit', path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout, unitDir), mode: '644', owner: 'root' },
+		{ name: 'unit', path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout, unitDir), mode: '644', owner: 'root' },
 		{ name: 'ca.pem', path: ca, mode: '644', owner: 'root' },
 		{ name: 'etcd-key.pem', path: serverKey, mode: '600', owner: layout.serviceUser },
 		{ name: 'etcd.pem', path: serverCertificate, mode: '644', owner: 'root' },
@@ -14185,7 +14188,7 @@ const stageNext = async (site, { release, unit, config, ca, pair }, roots = ROOT
 		...file('ca.pem', ca),
 		...file('etcd-key.pem', pair?.privateKeyPem()),
 		...file('etcd.pem', pair?.certificatePem),
-		...file('release', release && `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseName */ ["do"])(release.version, release.sha256)}\n`),
+		...file('release', release && `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .releaseName */ ["do"])(release.version, release.sha256)}\n`),
 	]);
 };
 const clearStaged = (site, roots = ROOTS) => runOnState(site, rollStateDir(site.layout, roots), 'remove the files staged for the member', _scripts_js__WEBPACK_IMPORTED_MODULE_5__.sh['clear-staging']);
@@ -14222,7 +14225,7 @@ const swapStaged = async (site, roots = ROOTS) => {
 			state,
 			revertUnit(layout.serviceName),
 			layout.binDir,
-			_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STORE */ .er,
+			_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .RELEASE_STORE */ ._,
 			...files.flatMap(({ name, path, mode, owner }) => [name, path, mode, owner]),
 		],
 		timeoutMs: 90_000,
@@ -14270,7 +14273,7 @@ const swapStaged = async (site, roots = ROOTS) => {
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(57075);
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_1___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_1__);
 /* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(48992);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(2831);
@@ -14418,7 +14421,7 @@ const withScratchEtcd = (session, request, work) => {
 	});
 };
 const withNewSnapshotRestored = (site, { stepMs, explain, ...snapshot }, work) => {
-	const [folder, stepS] = [newScratchPath((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_3__/* .folderOf */ .yS)(snapshot.path)), Math.ceil(stepMs / 1000)];
+	const [folder, stepS] = [newScratchPath((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_3__/* .parentOf */ .gN)(snapshot.path)), Math.ceil(stepMs / 1000)];
 	const request = { ...snapshot, toolkit: (0,_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .toolkitOf */ .IR)(site) ?? toolkitIn(site.layout.binDir) };
 	const { command, client } = scratchCommands(request, { folder, kind: 'new', stepS });
 	return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain);
@@ -14487,7 +14490,7 @@ for (const [name, script] of Object.entries(sh_namespaceObject.P)) {
 /* harmony export */   v3: function() { return /* binding */ writeAuditEntry; },
 /* harmony export */   xq: function() { return /* binding */ enableAndStart; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(48992);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(4978);
 /* harmony import */ var _scripts_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(57568);
@@ -14636,7 +14639,7 @@ const restartService = async (site, killAfterSeconds) => {
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_2__.sh['restart-service'],
 		args: [
 			serviceName,
-			`${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}`,
+			`${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}`,
 			killAfterSeconds ? String(killAfterSeconds) : '',
 			...(site.metricsUrl === undefined ? [] : (0,_site_js__WEBPACK_IMPORTED_MODULE_3__/* .socketOnHost */ .dh)(site, site.metricsUrl)),
 		],
@@ -14660,15 +14663,15 @@ const restartService = async (site, killAfterSeconds) => {
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 
 
 
 
 
-const dataDirAt = ({ discovery, layout }) => discovery ? (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .dataDirOnHost */ .Pc)(discovery) : layout.dataDir;
+const dataDirAt = ({ discovery, layout }) => discovery ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .dataDirOnHost */ .Pc)(discovery) : layout.dataDir;
 const socketOnHost = ({ detours }, url) => [
-	(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .throughDetours */ .O4)(detours, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(url).hostname)),
+	(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_2__/* .applyDetours */ .LA)(detours, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .bareHost */ .n0)(new URL(url).hostname)),
 	String((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_3__/* .portOf */ .HM)(url)),
 ];
 const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(sites, ({ layout }) => layout.serviceName)
@@ -14704,7 +14707,7 @@ const systemctlOn = (verb, sites) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_M
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(57075);
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_4___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_4__);
 /* harmony import */ var _cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(25974);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(49024);
 /* harmony import */ var _durable_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(29788);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(1633);
@@ -14781,7 +14784,7 @@ const keepSnapshot = async (session, { dir, saved, name, deletes, record }, mark
 		script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['keep-snapshot'],
 		args: [
 			dir,
-			(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_6__/* .folderOf */ .yS)(saved),
+			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(saved),
 			(0,_cluster_data_snapshots_js__WEBPACK_IMPORTED_MODULE_5__/* .candidateSnapshotNames */ .YE)(name).join(' '),
 			recordLine(record),
 			markerDir,
@@ -14794,7 +14797,7 @@ const keepSnapshot = async (session, { dir, saved, name, deletes, record }, mark
 	return { path: `${dir}/${kept}`, deleted };
 };
 const discardSnapshot = async (session, saved, markerDir) => {
-	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['discard-snapshot'], args: [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_6__/* .folderOf */ .yS)(saved), markerDir], timeoutMs: 15_000 };
+	const command = { script: _scripts_js__WEBPACK_IMPORTED_MODULE_14__.sh['discard-snapshot'], args: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_6__/* .parentOf */ .gN)(saved), markerDir], timeoutMs: 15_000 };
 	const removal = session.run({ label: 'remove an unfinished snapshot', ...command });
 	return removal.then(({ code }) => code === 0, () => false);
 };
@@ -14950,78 +14953,79 @@ var cluster_version = __webpack_require__(98898);
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/cluster/roll/crash-window.ts
 /*
- * Decides from a member's audit entries which of its crashes count against a rollout. They count from the
- * member's first restart with the change, until the restart operation accepts them or a deploy takes the
- * change back. No other entry moves the start, so a repair cannot clear a crash.
+ * Decides from a member's audit entries in the journal which of its crashes count against a rollout. Crashes
+ * count from the member's first restart with the change, until the restart operation accepts them or a deploy
+ * rolls the change back. No other entry moves the start of this window, so a repair cannot clear a crash.
  */
 
 
 const WHOLE_JOURNAL = { start: -1, isPartial: true };
-const begins = ({ what }, ...texts) => texts.some((text) => `${what} `.startsWith(`${text} `));
-const parseRolled = (entry) => {
-	if (!begins(entry, roll_history/* ROLLED_ENTRY */.sh))
+const startsWithAny = ({ what }, ...texts) => texts.some((text) => `${what} `.startsWith(`${text} `));
+const parseRolloutEntry = (entry) => {
+	if (!startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX))
 		return undefined;
-	const [version = '', changes] = entry.what.slice(roll_history/* ROLLED_ENTRY */.sh.length + 1).split(' changes=');
+	const [version = '', changes] = entry.what.slice(roll_history/* ROLLOUT_ENTRY */.nX.length + 1).split(' changes=');
 	return { version, changes: changes?.split(',') };
 };
-const lastRestart = (entries) => entries.findLast((entry) => begins(entry, roll_history/* ROLLED_ENTRY */.sh, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
+const lastRestart = (entries) => entries.findLast((entry) => startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? Infinity;
 const windowAt = ({ index }, entries) => {
 	const [first, ...later] = entries.filter((entry) => entry.index < index &&
-		begins(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLED_ENTRY */.sh, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
-	const isFirstChange = !later.some((entry) => parseRolled(entry)?.changes?.includes('version'));
-	const isPartial = first !== undefined && begins(first, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && isFirstChange;
+		startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* JOINED_ENTRY */.lP, roll_history/* JOINS_ROLLOUT_ENTRY */.BH));
+	const isFirstChange = !later.some((entry) => parseRolloutEntry(entry)?.changes?.includes('version'));
+	const isPartial = first !== undefined && startsWithAny(first, roll_history/* JOINS_ROLLOUT_ENTRY */.BH) && isFirstChange;
 	return { changedAt: index, start: index, isPartial };
 };
-const withAcceptance = (window, entries) => {
-	const accepted = entries.findLast((entry) => begins(entry, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? -1;
+const skipAcceptedCrashes = (window, entries) => {
+	const accepted = entries.findLast((entry) => startsWithAny(entry, roll_history/* RESTARTED_ENTRY */.W3))?.index ?? -1;
 	return accepted > window.start ? { ...window, start: accepted, isPartial: false } : window;
 };
 const releaseWindow = (entries, running) => {
 	let window = { ...WHOLE_JOURNAL, version: '' };
 	let isReplaced = false;
 	const continuesOn = (version) => version === window.version || (isReplaced && (0,cluster_version/* isDowngrade */.qk)([window.version], version));
-	// Nobody recorded when the member got this version, so every crash since the last record may be on it.
-	const unrecorded = (version, end) => {
-		const start = entries.findLast((entry) => entry.index < end && begins(entry, roll_history/* ROLLED_ENTRY */.sh, roll_history/* BOOTSTRAPPED_ENTRY */.xo));
+	// No entry records when the member got this version, so any crash since the last entry may be on it.
+	const unrecordedWindow = (version, end) => {
+		const start = entries.findLast((entry) => entry.index < end && startsWithAny(entry, roll_history/* ROLLOUT_ENTRY */.nX, roll_history/* BOOTSTRAPPED_ENTRY */.xo));
 		return { start: start?.index ?? -1, isPartial: true, version };
 	};
 	for (const entry of entries) {
-		const rolled = parseRolled(entry);
-		if (begins(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo))
+		const rollout = parseRolloutEntry(entry);
+		if (startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo))
 			window = { ...WHOLE_JOURNAL, version: '' };
-		if (begins(entry, roll_history/* JOINED_ENTRY */.lP, roll_history/* RESTORED_ENTRY */.AZ))
+		if (startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP, roll_history/* RESTORED_ENTRY */.AZ))
 			isReplaced = true;
-		if (rolled === undefined)
+		if (rollout === undefined)
 			continue;
-		const { version, changes } = rolled;
+		const { version, changes } = rollout;
 		if (version !== window.version && (changes?.includes('version') || !continuesOn(version)))
 			window =
 				changes?.includes('version') === false
-					? unrecorded(version, entry.index)
+					? unrecordedWindow(version, entry.index)
 					: { ...windowAt(entry, entries), version };
 		if (version === window.version)
 			isReplaced = false;
 	}
-	return withAcceptance(continuesOn(running) ? window : unrecorded(running, Infinity), entries);
+	return skipAcceptedCrashes(continuesOn(running) ? window : unrecordedWindow(running, Infinity), entries);
 };
 const settingsWindow = (entries) => {
 	let window = { ...WHOLE_JOURNAL, state: 'unknown' };
 	for (const entry of entries) {
-		const rolled = parseRolled(entry);
+		const rollout = parseRolloutEntry(entry);
 		// A member joins with the requested settings, unless it replaces one that may have had them already.
-		const mayBeStaged = rolled
-			? rolled.changes === undefined
-			: begins(entry, roll_history/* JOINED_ENTRY */.lP) && (window.state === 'settled' || window.changedAt === undefined);
-		if (rolled?.changes?.includes('settings') || begins(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* SETTINGS_ENDED_ENTRY */.kX))
+		const mayBeStaged = rollout
+			? rollout.changes === undefined
+			: startsWithAny(entry, roll_history/* JOINED_ENTRY */.lP) && (window.state === 'settled' || window.changedAt === undefined);
+		if (rollout?.changes?.includes('settings') ||
+			startsWithAny(entry, roll_history/* BOOTSTRAPPED_ENTRY */.xo, roll_history/* SETTINGS_ENDED_ENTRY */.kX))
 			window = { ...windowAt(entry, []), state: 'settled' };
 		else if (window.state === 'staged')
 			continue;
-		else if (rolled?.changes?.includes('staged-settings'))
+		else if (rollout?.changes?.includes('staged-settings'))
 			window = { ...windowAt(entry, []), state: 'staged' };
 		else if (mayBeStaged)
 			window = { ...windowAt(entry, entries), state: 'unknown' };
 	}
-	return withAcceptance(window, entries);
+	return skipAcceptedCrashes(window, entries);
 };
 
 // EXTERNAL MODULE: ./src/failure.ts
@@ -15139,7 +15143,7 @@ const unexpectedExits = (entries) => {
 /* unused harmony export parseListedSnapshots */
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(57075);
 /* harmony import */ var node_stream__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_stream__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(49024);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(1633);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(4978);
@@ -15249,7 +15253,7 @@ const receiveSnapshot = async ({ session, path }, snapshot, stdin) => {
 		what: 'cannot copy the snapshot there',
 		failures: ({ stderr }) => ({
 			21: {
-				why: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(path)} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(Number(stderr.trim()))} free, the snapshot needs ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(size)}`,
+				why: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path)} has ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(Number(stderr.trim()))} free, the snapshot needs ${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_2__/* .inMebibytes */ .Ko)(size)}`,
 				...(0,_failure_js__WEBPACK_IMPORTED_MODULE_3__/* .retryAfter */ .P9)('free some space there'),
 			},
 			22: {
@@ -15401,7 +15405,7 @@ const tryPortWithBash = async (session, address, port) => {
 /* harmony export */   TK: function() { return /* binding */ putTurnMarker; },
 /* harmony export */   Y4: function() { return /* binding */ parseTurnMarkers; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61077);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(48992);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(63869);
@@ -15415,7 +15419,7 @@ const tryPortWithBash = async (session, address, port) => {
 
 
 
-const turnMarkerPath = (serviceName, { removal }) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}/${removal ? `turn-${removal.id}` : 'turn'}`;
+const turnMarkerPath = (serviceName, { removal }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${serviceName}/${removal ? `turn-${removal.id}` : 'turn'}`;
 const turnMarkerText = (marker) => JSON.stringify({
 	member: marker.member,
 	act: marker.act,
@@ -15429,7 +15433,7 @@ const parseTurnMarkers = (member, rows) => rows.flatMap(([file = '', coded]) => 
 		return [];
 	const field = (key) => (0,_text_js__WEBPACK_IMPORTED_MODULE_5__/* .visibleLine */ .P8)((0,_history_js__WEBPACK_IMPORTED_MODULE_2__/* .jsonStringField */ .GX)((0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .fromBase64 */ .Ey)(coded), key));
 	const turn = {
-		act: _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .TURN_ACTS */ .s6.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
+		act: _cluster_roll_turn_js__WEBPACK_IMPORTED_MODULE_6__/* .TURN_ACTIONS */ .w.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
 		needsSoak: field('soak') !== 'passed',
 		needsHook: field('hooks') !== 'none',
 		mayBeDrained: !['none', 'after'].includes(field('hooks')),
@@ -15459,7 +15463,7 @@ const putTurnMarker = async (session, paths, marker) => {
 /* harmony export */   Kt: function() { return /* binding */ endSwitch; },
 /* harmony export */   LF: function() { return /* binding */ switchOnWithTimer; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
 /* harmony import */ var _refusal_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(4978);
@@ -15513,7 +15517,7 @@ const runEtcdctlCalls = async (site, { label, endpoint }, calls) => {
 	});
 	return (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchResults */ .Hu)(site, calls.map(({ words: argv }) => ({ argv, timeoutMs })), (0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchRows */ .e1)(stdout));
 };
-const stateOfService = ({ layout }) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${layout.serviceName}`;
+const stateOfService = ({ layout }) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${layout.serviceName}`;
 const SWITCH_MS = 120_000;
 const switchOnWithTimer = async (site, { endpoint, clusterId, seconds }) => {
 	const state = stateOfService(site);
@@ -16344,7 +16348,7 @@ const readForgeInputs = (form, asked, env) => {
 	const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given;
 	const notify = form.askOr('notify', (0,_parse_js__WEBPACK_IMPORTED_MODULE_1__/* .choiceParser */ .X7)('notify'), '');
 	if (notify === 'comment' && asked !== undefined && asked.mode !== 'plan')
-		form.warnUnused('notify', `a comment shows a plan, and ${(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)(asked)} is not a plan operation`);
+		form.warnUnused('notify', `a comment shows a plan, and ${(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)(asked)} is not a plan operation`);
 	const users = [
 		...(expectPlan === FROM_PULL_REQUEST ? ['expect-plan'] : []),
 		...(notify ? ['notify'] : []),
@@ -17305,7 +17309,7 @@ const addChildGroup = (parent, child) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _form_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(72639);
 /* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(13718);
 
@@ -17359,14 +17363,14 @@ const SHARED = [
 ];
 const placeProblem = (input, path) => {
 	for (const [directory, reason] of Object.entries(FORBIDDEN)) {
-		if ((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path, directory))
+		if ((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path, directory))
 			return `is in ${directory}, ${reason}`;
 	}
 	if (SHARED.includes(path) || SYSTEM_DIRECTORIES.includes(path)) {
 		return 'is a directory that other programs use; choose one that only etcd uses, below it or elsewhere';
 	}
 	const holdsData = input === 'data-dir' || input === 'wal-dir' || input === 'snapshot-dir';
-	const system = (holdsData ? SYSTEM_DIRECTORIES : PACKAGE_DIRECTORIES).find((directory) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path, directory));
+	const system = (holdsData ? SYSTEM_DIRECTORIES : PACKAGE_DIRECTORIES).find((directory) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path, directory));
 	if (system !== undefined)
 		return `is in ${system}, which belongs to the operating system`;
 	return undefined;
@@ -17440,7 +17444,7 @@ const EXAMPLES = {
 	'wal-dir': '/var/lib/etcd-wal',
 };
 const checkNesting = ({ 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-dir': ca }, note) => {
-	const isBelow = (path, directory) => Boolean(path) && Boolean(directory) && path !== directory && (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path ?? '', directory ?? '');
+	const isBelow = (path, directory) => Boolean(path) && Boolean(directory) && path !== directory && (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(path ?? '', directory ?? '');
 	for (const [input, path] of [
 		['bin-dir', bin],
 		['ca-dir', ca],
@@ -17456,9 +17460,9 @@ const checkNesting = ({ 'data-dir': data, 'wal-dir': wal, 'bin-dir': bin, 'ca-di
 		note('wal-dir', wal, 'is where etcd keeps its own files; omit wal-dir to keep the log inside data-dir');
 	}
 };
-const isInMemberDirectory = (wal, data) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(wal, `${data}/member`);
+const isInMemberDirectory = (wal, data) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(wal, `${data}/member`);
 const reportWalInsideDataDir = ({ 'data-dir': data, 'wal-dir': wal }, note) => {
-	if (!wal || !data || wal === data || !(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(wal, data) || isInMemberDirectory(wal, data))
+	if (!wal || !data || wal === data || !(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .isWithin */ .UO)(wal, data) || isInMemberDirectory(wal, data))
 		return;
 	note('wal-dir', wal, 'is inside data-dir, where the service user could replace it with a link that root would follow; ' +
 		'a cluster that runs like this keeps running, and docs/troubleshooting.md explains how to move its logs');
@@ -17938,7 +17942,7 @@ const formatFailureCount = (count) => count === 0 ? 'no failure' : count === 1 ?
 /* harmony export */ });
 /* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(41792);
 /* harmony import */ var node_querystring__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_querystring__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _parse_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(13718);
 /* harmony import */ var _table_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(85541);
 
@@ -17958,7 +17962,7 @@ const parseBaseUrl = (text) => {
 		return refuse('contains more than one URL; there can be only one mirror');
 	if (/[?#]/.test(text))
 		return refuse('contains a ? or #, after which no path can be added');
-	return (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .good */ .uw)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(url.href));
+	return (0,_table_js__WEBPACK_IMPORTED_MODULE_3__/* .good */ .uw)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTrailingSlashes */ .A$)(url.href));
 };
 const hasLogin = ({ username, password }) => username + password !== '';
 const mirrorSecretsIn = (text) => {
@@ -18276,7 +18280,7 @@ const ambiguousReleases = (digests) => {
 /* harmony import */ var _scure_base__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(64929);
 /* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77030);
 /* harmony import */ var node_net__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_net__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(56622);
 /* harmony import */ var _spec_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(27026);
@@ -18449,7 +18453,7 @@ const SYSTEM_UNIT = /^(?:systemd-.*|dbus|ssh|sshd|cron|crond|rsyslog|networking|
 const OTHER_UNIT = /\.(?:socket|device|mount|automount|swap|target|path|timer|slice|scope)$/;
 const parseServiceName = (text) => {
 	const name = text.replace(/\.service$/, '');
-	if (!_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name)) {
+	if (!_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name)) {
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, 'is not a service name: letters, digits and . _ -, beginning with a letter or digit', 'etcd');
 	}
 	if (OTHER_UNIT.test(name))
@@ -18476,7 +18480,7 @@ const PATH_EXAMPLE = '/var/lib/etcd';
 const parseDirectory = (text) => {
 	if (!text.startsWith('/'))
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, 'is not an absolute path: it must begin with /', PATH_EXAMPLE);
-	const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(text);
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTrailingSlashes */ .A$)(text);
 	if (path === '')
 		return (0,_table_js__WEBPACK_IMPORTED_MODULE_5__/* .bad */ .MB)(text, 'is the root of the file system, which cannot be intended', PATH_EXAMPLE);
 	if (path.includes('%'))
@@ -18727,8 +18731,8 @@ var cluster_desired = __webpack_require__(90672);
 var cluster_member = __webpack_require__(16918);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: external "node:path"
 var external_node_path_ = __webpack_require__(76760);
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
@@ -18858,7 +18862,7 @@ const checkSnapshotDownload = (form, asked, env) => {
 		rejectShellVariable(form, 'snapshot-download', path);
 	else if (SHELL_VARIABLE.test(path))
 		form.warn(`snapshot-download ${NOT_EXPANDED}`);
-	const isInWorkspace = workspacesOf(env).some((workspace) => (0,cluster_places/* isWithin */.UO)((0,external_node_path_.resolve)(path), (0,external_node_path_.resolve)(workspace)));
+	const isInWorkspace = workspacesOf(env).some((workspace) => (0,paths/* isWithin */.UO)((0,external_node_path_.resolve)(path), (0,external_node_path_.resolve)(workspace)));
 	if (isInWorkspace && !form.isSet('snapshot-encrypt-to'))
 		form.warn('snapshot-encrypt-to is empty, so snapshots are stored unencrypted in the CI workspace, where later steps may upload them; set snapshot-encrypt-to, or set snapshot-download to a directory outside the workspace');
 };
@@ -18906,7 +18910,7 @@ const readClientCertificateRequests = (form, { asked, env, users = [] }) => {
 		return [];
 	const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health';
 	if (!canIssue)
-		fault('', `is for deploy and health; ${(0,operations/* operationWord */.MW)(asked)} issues none`);
+		fault('', `is for deploy and health; ${(0,operations/* operationName */.Xn)(asked)} issues none`);
 	if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
 		fault('', 'needs ca-key or ca-sign-command to sign with');
 	if (form.text('ca-cert').trim() === '')
@@ -18917,7 +18921,7 @@ const readClientCertificateRequests = (form, { asked, env, users = [] }) => {
 	].filter(({ folder }) => folder !== '');
 	clients.forEach(({ name, folder }, index) => {
 		rejectShellVariable(form, 'client-certificates', folder);
-		const open = places.find((place) => (0,cluster_places/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(place.folder)));
+		const open = places.find((place) => (0,paths/* isWithin */.UO)(folder, (0,external_node_path_.resolve)(place.folder)));
 		if (open !== undefined) {
 			const rule = `is inside ${open.is}, from which CI systems upload files and show them to others`;
 			fault(`${name}=${folder}`, `${rule}; choose a directory outside it`, EXAMPLE);
@@ -19219,7 +19223,7 @@ const MAX_PREFIX_BYTES = 512;
 const MAX_CHARACTERS = 64 * 1024;
 const USER_NAME = /^[^\s\p{C}=#-][^\p{C}=]{0,63}$/u;
 const USERS_EXAMPLE = 'app: { readwrite: [/app/] }';
-const USER_KEYS = [...users/* RIGHTS */.c_, 'root', 'login'];
+const USER_KEYS = [...users/* PERMISSION_TYPES */.CG, 'root', 'login'];
 const parseUsers = (text) => {
 	if (text.length > MAX_CHARACTERS)
 		return (0,table/* bad */.MB)('', 'is longer than 64 KiB, the limit', '');
@@ -19264,7 +19268,7 @@ const userOfEntry = ({ key: name, value }, rejectAny) => {
 		reject('has a root that is neither true nor false');
 	else if (name === users/* ROOT */.Dl && !isRoot)
 		reject('must have root: true, as etcd requires');
-	const lists = entries.filter(({ key }) => users/* RIGHTS */.c_.includes(key));
+	const lists = entries.filter(({ key }) => users/* PERMISSION_TYPES */.CG.includes(key));
 	const grants = mergeGrants(lists.flatMap(({ key, value: list }) => prefixesIn(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
 		right: key,
 		prefix,
@@ -19315,7 +19319,7 @@ const prefixesIn = (tree, reject) => {
 		const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`;
 		return none(`a value that may be one prefix or several: ${next}`, AS_LIST);
 	}
-	const { prefixes } = (0,keys_prefixes/* settlePrefixes */.u)(keys, unclear, () => false);
+	const { prefixes } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, () => false);
 	return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)
 		? none(`a prefix with an invisible character, or with more than ${MAX_PREFIX_BYTES} bytes`)
 		: prefixes;
@@ -19324,7 +19328,7 @@ const readUserInputs = (form, asked) => {
 	const declared = form.askOr('users', parseUsers, []);
 	const authentication = form.askOr('authentication', parse/* parseBoolean */.yG, 'stays');
 	if (asked?.operation !== 'deploy') {
-		const why = asked && `only a deploy sets it, and this is ${(0,operations/* operationWord */.MW)(asked)}`;
+		const why = asked && `only a deploy sets it, and this is ${(0,operations/* operationName */.Xn)(asked)}`;
 		// `client-certificates` takes the kind of login from `users`.
 		if (why && form.isSet('users') && !form.isSet('client-certificates'))
 			form.warnUnused('users', why);
@@ -19453,7 +19457,7 @@ const readSnapshotPolicy = (form) => {
 	if (problem !== undefined) {
 		form.fault('snapshot-dir', { value: dir ?? '', rule: problem, example: '/var/backups/etcd' });
 	}
-	const data = (0,cluster_places/* withoutEndingSlashes */.Hj)(form.text('data-dir'));
+	const data = (0,paths/* withoutTrailingSlashes */.A$)(form.text('data-dir'));
 	if (dir !== undefined && data !== '' && (dir === data || dir.startsWith(`${data}/`))) {
 		const rule = 'is inside data-dir, which only etcd may use, and would be lost with it';
 		form.fault('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' });
@@ -19493,7 +19497,7 @@ const checkHostsOrEndpoints = (form, asked) => {
 	const needs = (0,operations/* operationNeeds */.pn)(asked);
 	if (asked === undefined || needs === undefined)
 		return;
-	const word = (0,operations/* operationWord */.MW)(asked);
+	const word = (0,operations/* operationName */.Xn)(asked);
 	const hosts = (0,list/* listRows */.qs)(form.text('hosts')).length > 0;
 	const endpoints = (0,list/* listRows */.qs)(form.text('endpoints')).length > 0;
 	const rejectHosts = (rule) => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE });
@@ -19531,7 +19535,7 @@ const readSshAccess = (form, defaults, needs, now) => {
 	return { ssh, sshProxy, waitMs: form.ask('wait-for-hosts', (0,parse/* durationUpTo */.TH)(HOUR_MS, '5m', 0)) ?? 0 };
 };
 const readDesired = (form, env, now, hasKeyring = false) => {
-	const word = form.ask('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_WORDS */.yY));
+	const word = form.ask('operation', (0,parse/* oneOf */.yL)(operations/* OPERATION_VALUES */.zh));
 	const asked = word && (0,operations/* operationAndMode */.SQ)(word, form.isSet('restore-keys'));
 	(0,safeguards/* reportEmptyGuards */.Oz)(form, asked, env);
 	const sshDefaults = (0,inputs_ssh/* readSshDefaults */.Bf)(form);
@@ -19643,8 +19647,8 @@ __webpack_require__.d(__webpack_exports__, {
 var external_node_fs_ = __webpack_require__(73024);
 // EXTERNAL MODULE: ./node_modules/@scure/base/index.js
 var base = __webpack_require__(64929);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/inputs/form.ts
 var inputs_form = __webpack_require__(72639);
 // EXTERNAL MODULE: ./src/inputs/parse.ts
@@ -19723,7 +19727,7 @@ const parseRestoreFrom = (text, snapshotDir, isOnRunner) => {
 		return (0,table/* good */.uw)({ kind: 'name', name });
 	const [, member, path] = ON_HOST.exec(text) ?? [];
 	if (path)
-		return (0,table/* good */.uw)({ kind: 'path', path: (0,places/* withoutEndingSlashes */.Hj)(path), ...(member && { member }) });
+		return (0,table/* good */.uw)({ kind: 'path', path: (0,paths/* withoutTrailingSlashes */.A$)(path), ...(member && { member }) });
 	return text.includes('/')
 		? (0,table/* bad */.MB)(text, 'is not a file on this machine; a file on a host needs its absolute path', '/root/etcd.db')
 		: (0,table/* bad */.MB)(text, 'is not a file on this machine, latest, a time or a name in snapshot-dir', TIME_EXAMPLE);
@@ -19784,7 +19788,7 @@ const readRestore = (form, asked, members) => {
 		const rule = 'is empty: a restore needs a file on this machine, latest, a time or the name of a snapshot';
 		form.fault('restore-from', { value: '', rule, example: 'latest' });
 	}
-	const dir = (0,places/* withoutEndingSlashes */.Hj)(form.text('snapshot-dir'));
+	const dir = (0,paths/* withoutTrailingSlashes */.A$)(form.text('snapshot-dir'));
 	const overwrite = form.ask('restore-overwrite', parse/* parseBoolean */.yG);
 	const leases = form.askOr('restore-leases', (0,parse/* choiceParser */.X7)('restore-leases'), undefined);
 	form.askOr('snapshot-identity', parseAgeIdentities, []);
@@ -21069,7 +21073,7 @@ const ROUNDS = 4;
 const PAUSE_MS = 500;
 const HASH_TRIES = 5;
 const HASH_PROOFS = 3;
-const TOO_LARGE = `a database is larger than ${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .HASHED_BYTES */ .gz / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_1__/* .shell */ .vf) `etcdctl endpoint hashkv --cluster`}`;
+const TOO_LARGE = `a database is larger than ${_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .FAST_HASH_BYTES */ .CK / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_1__/* .shell */ .vf) `etcdctl endpoint hashkv --cluster`}`;
 const compareData = async (members, queries, pauseMs = PAUSE_MS) => {
 	// Equal member IDs do not show that two endpoints lead to one member, so each endpoint is compared.
 	const voters = members.filter(({ status }) => !status.isLearner);
@@ -21104,7 +21108,7 @@ const recheckStatuses = async (voters, queries, pauseMs) => {
 			return NO_DOUBT;
 		rounds.push(round);
 	}
-	return { divergence: (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .divergenceIn */ .g9)(rounds), doubtful: true };
+	return { divergence: (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .findDivergence */ .WS)(rounds), doubtful: true };
 };
 const askVoterStatuses = async (voters, queries) => {
 	const isLeader = ({ status }) => status.leader === status.memberId;
@@ -21125,12 +21129,12 @@ const compareHashes = async (voters, queries, { revision, pace, pauseMs = PAUSE_
 	let proofs = 0;
 	for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
 		const at = revision;
-		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .askAtHashPace */ .mk)(voters, pace, (some) => queries.hashes(some, at));
+		const answers = await (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .queryAtHashPace */ .jf)(voters, pace, (some) => queries.hashes(some, at));
 		const failed = answers.findIndex((answer) => !answer.ok);
 		const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []));
 		const common = at === _ask_js__WEBPACK_IMPORTED_MODULE_4__/* .NEWEST */ .RX ? commonValue(newest) : at;
 		const hashes = memberHashes(voters, answers);
-		const verdict = common === undefined ? UNCLEAR : (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .judgeHashes */ .Q5)(hashes, common);
+		const verdict = common === undefined ? UNCLEAR : (0,_cluster_status_divergence_js__WEBPACK_IMPORTED_MODULE_3__/* .evaluateHashes */ .Ii)(hashes, common);
 		if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS)
 			return { divergence: verdict.divergence };
 		if (verdict.kind !== 'differ') {
@@ -21545,7 +21549,7 @@ const writeFailure = (probe, cause) => new _failure_js__WEBPACK_IMPORTED_MODULE_
 /* harmony export */   Z: function() { return /* binding */ inspectMemberHost; }
 /* harmony export */ });
 /* unused harmony export parseHostSignals */
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(6193);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _health_host_signals_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(95518);
@@ -21587,7 +21591,7 @@ const inspectMemberHost = async (site, files = {}) => {
 const expectedPaths = ({ layout, discovery }) => [
 	{ name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
 	...(discovery?.config?.filter(({ name }) => /^(?:data|wal)-dir$|(?:cert|key|ca)-file$/.test(name)) ?? [
-		{ name: 'wal-dir', value: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout) },
+		{ name: 'wal-dir', value: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout) },
 	]),
 ];
 const signalRows = (text) => {
@@ -22319,7 +22323,7 @@ const observeLinks = async (desired, hosts) => {
 	return (await Promise.all([observePeerLinks(desired, hosts), ...own])).flat();
 };
 const blockedOwnPort = async ({ member, site }) => {
-	const address = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .throughDetours */ .O4)(site.detours, member.address);
+	const address = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .applyDetours */ .LA)(site.detours, member.address);
 	const tryPort = (url) => tryConnection(site, address, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_9__/* .portOf */ .HM)(url), undefined);
 	const found = await tryPort(member.clientUrl);
 	if (found.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed')
@@ -22627,7 +22631,7 @@ const askRaftMembers = async (site, version) => {
 const currentRaftMembers = (evidence, snapshot) => {
 	if (evidence === 'snapshot')
 		return snapshot?.raft;
-	return evidence === 'unknown' ? undefined : (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .membersSwitchedTo */ .Ap)(evidence.line);
+	return evidence === 'unknown' ? undefined : (0,_etcd_storage_wal_js__WEBPACK_IMPORTED_MODULE_3__/* .parseConfigSwitch */ .o8)(evidence.line);
 };
 const memberRowsOn = async (site) => {
 	const read = async (...how) => (0,_etcd_storage_database_js__WEBPACK_IMPORTED_MODULE_2__/* .knownMembers */ .ZR)(await (0,_host_data_js__WEBPACK_IMPORTED_MODULE_4__/* .readMemberRows */ .eb)(site, ...how).catch(() => []), '').rows;
@@ -24415,7 +24419,7 @@ const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').fi
 /* harmony export */   s: function() { return /* binding */ withHiddenEdits; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(48720);
 /* harmony import */ var _state_adopted_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(56266);
@@ -24431,7 +24435,7 @@ const firstVariableSet = (env, names) => names.map((name) => env[name] ?? '').fi
 
 
 const hiddenEditAdvice = ({ adopted }) => {
-	const { dropIn, config } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout);
+	const { dropIn, config } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(adopted.layout);
 	const where = adopted.override.config
 		? `${config} too`
 		: `${dropIn} too, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`} there`;
@@ -24441,9 +24445,9 @@ const hiddenEditFindings = (host, { cluster }) => {
 	const runs = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_5__/* .servedVersion */ .aw)(host, cluster);
 	if (host.adopted.override.unitText === undefined || host.unconfirmed || runs === '')
 		return [];
-	const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(host.adopted.layout);
+	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(host.adopted.layout);
 	const { changes, findings, unmet } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .planDropIn */ .A)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_4__/* .startOf */ .GH)(host), {
-		folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(dropIn),
+		folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(dropIn),
 		runs,
 		version: runs,
 	});
@@ -24485,7 +24489,7 @@ const withHiddenEdits = (plan, observed) => {
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
@@ -24548,7 +24552,7 @@ const layoutFindings = (desired, host) => {
 };
 const adoptedUnitWarnings = (desired, host) => {
 	const { layout } = host.adopted;
-	const theirBinDir = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(host.adopted.program.path);
+	const theirBinDir = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(host.adopted.program.path);
 	const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {};
 	const settings = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host));
 	const [sandbox, guard, move] = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .fitsOwnLayout */ .N)(host)
@@ -24563,7 +24567,7 @@ const adoptedUnitWarnings = (desired, host) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .unitRequiresWal */ .hk)(host.service.unit?.text ?? '', layout) &&
 			settings.value('initial-cluster-state') !== 'existing', `etcd would bootstrap an empty cluster if most members lost their disks; ${guard}`),
 		...rootInOpenDataFindings(host).map(({ problem, next }) => `${problem}; ${next}`),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(host.service.unitFileState === 'disabled', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} does not start at boot; run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_8__/* .when */ .z)(binDir !== theirBinDir || caDir !== layout.caDir, `bin-dir and ca-dir are only used to query it${move}`),
 	];
 };
@@ -24581,14 +24585,14 @@ const ownerNote = (host) => {
 	const text = [...units.map(({ unitText }) => unitText), config?.lines ?? ''].join('\n');
 	const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool';
 	const tool = TOOLS.find(([, trace]) => trace.test(text))?.[0] ?? other;
-	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host).units).program === ''
+	const changes = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host).units).program === ''
 		? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
 		: 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit';
 	return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`;
 };
 const overrideRemarks = (host, runs, unasked) => {
 	const { program, layout } = host.adopted;
-	const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
+	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout);
 	const isHidden = layout.adopted?.program !== program.path && program.version !== '';
 	const isNewer = isHidden && runs !== '' && (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .isDowngrade */ .qk)([program.version], runs);
 	const hidden = `${program.path} is ${program.version}, and is not used: ${dropIn} starts ${runs || 'another etcd'}`;
@@ -24655,7 +24659,7 @@ const STATE_AFTER_CA_STEP = {
 	drop: 'every member trusts only the new CA',
 };
 const planAgain = (operation) => {
-	const word = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode: 'plan' });
+	const word = (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode: 'plan' });
 	return {
 		next: `run the ${word} operation again, review it, and give its plan-digest`,
 		nextRun: (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .runOf */ .ng)(word),
@@ -24950,7 +24954,7 @@ const refusalOfLockedOut = (observed, renews) => {
 		.map(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(reason)?.cause);
 	return causes.every((cause) => renews && cause === 'no-user')
 		? undefined
-		: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_JUDGED */ .o6, {
+		: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blocked */ .Z5)(_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_CHECKED */ .MH, {
 			findings: authenticationFindings(observed, 'check and change the cluster'),
 		});
 };
@@ -24960,7 +24964,7 @@ const ignoresCertificateNames = (host) => {
 		return false;
 	return !(0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_1__/* .isOnValue */ .lS)(settings.value('client-cert-auth') || 'false');
 };
-const certificateNameWarnings = ({ etcd }, { hosts }) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .namesUsersByCertificate */ .DY)(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
+const certificateNameWarnings = ({ etcd }, { hosts }) => (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .hasClientCertAuth */ .W_)(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
 	? [
 		'with --client-cert-auth and authentication, the JSON gateway, which Patroni and APISIX use, rejects every client whose certificate has a name (CN); first give those a certificate from client-certificates with login=password',
 		"with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must not be an etcd user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",
@@ -25086,7 +25090,7 @@ const pendingEdits = (desired, observed, member) => {
 		const only = (all) => new Map([...all].filter(([name]) => name === flag));
 		return (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_9__/* .changesBetween */ .iv)(only(now), only(then)).map((shown) => ({
 			kind: 'flag',
-			name: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .isStray */ .oA)(flag) ? '' : flag.slice(2),
+			name: (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .isPositional */ .jA)(flag) ? '' : flag.slice(2),
 			from: now.get(flag)?.at(-1) ?? '',
 			to: then.get(flag)?.at(-1) ?? '',
 			shown,
@@ -25109,7 +25113,7 @@ const skipsSyncs = (value) => value !== '' && !(0,_etcd_flags_catalogue_js__WEBP
 const isSetTwice = ({ process, environment }, edits, name) => {
 	const flag = edits.find((edit) => edit.kind === 'flag' && edit.name === name);
 	const variables = environment ? (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .nextStartVariables */ .fZ)(environment) : [];
-	return ((flag ? flag.to !== '' : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .flagsIn */ .Dc)(process?.argv ?? []).has(`--${name}`)) &&
+	return ((flag ? flag.to !== '' : (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_4__/* .parseFlags */ .bQ)(process?.argv ?? []).has(`--${name}`)) &&
 		variables.some((variable) => variable.name === (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_3__/* .variableForFlag */ .oC)(name)));
 };
 const whyEditIsRefused = ({ kind, name, from, to }, { version, dbSize }) => {
@@ -25189,7 +25193,7 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 /* harmony export */ });
 /* unused harmony exports wantedFlags, tlsPolicyWarnings */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50163);
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(78766);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(25813);
@@ -25221,7 +25225,7 @@ const refusedEditFindings = (desired, observed, member, facts) => {
 const nextStartOf = (desired, { environment }) => {
 	if (environment === undefined)
 		return undefined;
-	const unit = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(desired.layout);
+	const unit = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(desired.layout);
 	const unset = desired.etcd.keepProxy ? [] : _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .PROXY_VARIABLES */ .bD;
 	return {
 		variables: (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_6__/* .nextStartVariables */ .fZ)(environment, { without: unit, unset }),
@@ -25571,16 +25575,16 @@ const editedVariables = ({ environment }) => {
 	});
 };
 const editedFlags = (host) => {
-	const { path, program, args } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .startOf */ .GH)(host).units);
+	const { path, program, args } = (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_3__/* .startOf */ .GH)(host).units);
 	if (host.process === undefined || program === '')
 		return [];
-	const now = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .flagsIn */ .Dc)(host.process.argv);
+	const now = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .parseFlags */ .bQ)(host.process.argv);
 	const next = new Map(args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value]])));
 	// A word such as $DAEMON_ARGS may stand for any flag.
 	const isComplete = args.every(({ name }) => name !== '');
 	return [
 		...[...next].flatMap(([flag, value]) => now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag),
-		...[...now.keys()].filter((flag) => isComplete && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isStray */ .oA)(flag) && !next.has(flag)),
+		...[...now.keys()].filter((flag) => isComplete && !(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .isPositional */ .jA)(flag) && !next.has(flag)),
 	]
 		.filter((flag) => !_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .ONLY_AT_BOOTSTRAP */ .qQ.includes(flag))
 		.map((flag) => ({
@@ -25637,7 +25641,7 @@ const pendingEditFindings = (host) => {
 /* harmony export */   uM: function() { return /* binding */ wantedUnit; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(45084);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(49830);
@@ -25666,7 +25670,7 @@ const changesBetween = (old, wanted) => {
 };
 const describeSettingChange = (name, from, to) => {
 	const shown = (values) => describeValues(values?.map((value) => (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .redactValue */ .FI)(name, value)));
-	return `${(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .isStray */ .oA)(name) ? `an argument that is not a flag ${_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6}` : name}: ${shown(from)} -> ${shown(to)}`;
+	return `${(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .isPositional */ .jA)(name) ? `an argument that is not a flag ${_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_1__/* .NOT_SHOWN */ .a6}` : name}: ${shown(from)} -> ${shown(to)}`;
 };
 const describeValues = (values) => values === undefined ? '(none)' : values.map((value) => (value === '' ? '""' : value)).join(', ');
 const ONLY_AT_BOOTSTRAP = [
@@ -25688,7 +25692,7 @@ const AT_NEXT_START = {
 const unitDifferences = (layout, { service }, wanted, comparison) => {
 	const text = service.unit?.text;
 	if (text === undefined)
-		return [{ aspect: 'unit', detail: `there is no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}` }];
+		return [{ aspect: 'unit', detail: `there is no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}` }];
 	if (text === wanted)
 		return [];
 	const [have, want] = [comparableSettings(text, comparison), comparableSettings(wanted, comparison)];
@@ -25722,7 +25726,7 @@ const nextStartChanges = (have, want) => Object.entries(AT_NEXT_START).flatMap((
 	const why = want.has(name) ? added : removed;
 	return changesBetween(only(have), only(want)).map((change) => why === undefined ? change : `${change}, ${why}`);
 });
-const relevantFlags = (argv, { isBootstrap }) => new Map([...(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .flagsIn */ .Dc)(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)));
+const relevantFlags = (argv, { isBootstrap }) => new Map([...(0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .parseFlags */ .bQ)(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)));
 const comparableSettings = (text, comparison) => {
 	const argv = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseExecStart */ .z2)(text) ?? [];
 	const settings = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .parseUnit */ .E8)(text).flatMap(({ section, key, value }) => key === 'ExecStart' ? [] : [[settingLabel(section, key), value]]);
@@ -25752,7 +25756,7 @@ const unitForExistingMember = (desired, member, host, cluster) => {
 		return value === undefined ? [] : [[flag, value]];
 	}));
 	// A search of the hosts has only this flag to find the peer address by.
-	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .hasAddressWords */ .QK)(member))
+	if ((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .hasAddressOptions */ .fr)(member))
 		kept.delete('initial-advertise-peer-urls');
 	const token = kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN);
 	if (joinedAfterBootstrap(member, token, cluster))
@@ -26079,8 +26083,8 @@ const when = (condition, entry) => condition ? [entry] : [];
 /* harmony export */   v9: function() { return /* binding */ filesToCheckForAdopted; },
 /* harmony export */   xP: function() { return /* binding */ discoveryFromLayout; }
 /* harmony export */ });
-/* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(80945);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(69854);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
@@ -26094,13 +26098,13 @@ const when = (condition, entry) => condition ? [entry] : [];
 
 
 const joinUnits = (units) => units.map(({ unitText }) => unitText).join('\n');
-const unitFilesWithoutOurDropIn = (service) => service.units.filter(({ path }) => path !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service).dropIn);
+const unitFilesWithoutOurDropIn = (service) => service.units.filter(({ path }) => path !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service).dropIn);
 const variableValuesByName = (variables = []) => Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]));
 const nextStart = (service, files) => {
 	const unitText = joinUnits(files === 'all' ? service.units : unitFilesWithoutOurDropIn(service));
 	const specifiers = (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__/* .specifiersIn */ .bC)(service.environment);
 	const command = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseExecStart */ .z2)(unitText, specifiers) ?? [];
-	const without = files === 'all' ? {} : { without: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service).dropIn };
+	const without = files === 'all' ? {} : { without: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service).dropIn };
 	const folder = (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseUnit */ .E8)(unitText).findLast(({ key }) => key === 'WorkingDirectory')?.value ?? '';
 	return {
 		argv: (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .etcdCommand */ .Ij)(command) ?? command,
@@ -26139,7 +26143,7 @@ const programOf = (examined, files) => {
 		return program;
 	const running = etcd.running?.program ?? '';
 	// The process shows best what a name without a path means, unless it is stopped or runs our release.
-	const isTheirs = running !== '' && !running.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(service.serviceName)}/`);
+	const isTheirs = running !== '' && !running.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(service.serviceName)}/`);
 	const found = pathsOfBareProgram(service, files).find((path) => usableFileAt(examined, path, 'release'));
 	return isTheirs ? running : (found ?? running);
 };
@@ -26157,7 +26161,7 @@ const asRunningEtcd = (examined) => {
 const filesToCheckForAdopted = (examined, given) => {
 	const etcd = asRunningEtcd(examined);
 	const { path } = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(etcd);
-	const store = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(etcd.serviceName);
+	const store = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(etcd.serviceName);
 	const all = [
 		...(0,_toolkit_js__WEBPACK_IMPORTED_MODULE_5__/* .wantedFiles */ .l0)(etcd, given),
 		...filesToCheck('release', [
@@ -26181,8 +26185,8 @@ const adoptedLayoutOf = (examined, { toolkit, metricsUrl }) => {
 	};
 	const asks = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate;
 	return {
-		binDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(serviceName),
-		caDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(path('cert-file')),
+		binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(serviceName),
+		caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(path('cert-file')),
 		dataDir: etcd.running.dataDir,
 		walDir: path('wal-dir'),
 		serviceName,
@@ -26210,10 +26214,11 @@ const releaseAt = (examined, path) => {
 		? undefined
 		: { sha256: text.slice(0, 64), version: /Version: (\d+\.\d+\.\d+\S*)/.exec(text)?.[1] ?? '' };
 };
-const isNewerThanProcess = (examined, path) => (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_6__/* .CLOCK_GRAIN_S */ .Lo;
+const isNewerThanProcess = (examined, path) => (usableFileAt(examined, path)?.stat?.modified ?? 0) >
+	(examined.service.startedAt ?? Infinity) + _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_6__/* .CLOCK_GRAIN_S */ .Lo;
 const adoptedFactOf = (examined, layout, { metricsUrl }) => {
 	const { service } = examined;
-	const ours = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service);
+	const ours = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(service);
 	const path = programOf(examined, 'theirs');
 	const dropIn = service.units.find((unit) => unit.path === ours.dropIn);
 	const config = configTextAt(examined, configPath(nextStart(service, 'theirs')));
@@ -26289,7 +26294,7 @@ const discoveryFromLayout = (layout) => {
 	if (adopted === undefined)
 		return undefined;
 	const { files, clientPair: pair, program, metricsUrl } = adopted;
-	const beside = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(program);
+	const beside = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(program);
 	const programs = { etcd: program, etcdctl: `${beside}/etcdctl`, etcdutl: `${beside}/etcdutl` };
 	const ca = files.ca.path || files.peerCa.path || files.serverCertificate.path;
 	const toolkit = {
@@ -26300,7 +26305,7 @@ const discoveryFromLayout = (layout) => {
 			tls: { ca, certificate: files[`${pair}Certificate`].path, key: files[`${pair}Key`].path },
 		}),
 		// Without a certificate file, a member serves https only with auto-tls.
-		...(files.serverCertificate.path === '' && { tls: _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNVERIFIED_TLS */ .GQ }),
+		...(files.serverCertificate.path === '' && { tls: _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNVERIFIED_TLS */ .GQ }),
 	};
 	const pems = { certificate: '', ca: '' };
 	return {
@@ -26337,7 +26342,7 @@ const discoveryFromLayout = (layout) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_quota_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(97918);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
@@ -26357,7 +26362,7 @@ const quotaOf = (etcd) => Number((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_
 const urlsIn = (etcd, flag) => ((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startSettings */ .Y_)(etcd)?.urls(flag) ?? []).flatMap((url) => /^https?:/.test(url) && URL.canParse(url) ? new URL(url) : []);
 const peerUrlsOfEtcd = (etcd) => {
 	const advertised = urlsIn(etcd, 'initial-advertise-peer-urls');
-	const settings = etcd.argv.length > 0 ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .resolveSettings */ .Mo)({ argv: etcd.argv }) : (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .settingsIn */ .RV)(etcd.unitText ?? '');
+	const settings = etcd.argv.length > 0 ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .resolveSettings */ .Mo)({ argv: etcd.argv }) : (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .settingsFromUnit */ .u1)(etcd.unitText ?? '');
 	const { hasOurNames, metricsPort, peerPort } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)('', settings);
 	const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined;
 	const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`;
@@ -26389,7 +26394,7 @@ const layoutInUnits = ({ layout, etcd }, units) => {
 				found.clientPort === etcd.clientPort &&
 				// The usual metrics port would be that of the host's first cluster.
 				(found.metricsPort === undefined
-					? etcd.peerPort === _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_PEER_PORT */ .uQ
+					? etcd.peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll
 					: found.metricsPort === _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .METRICS_PORT */ .Ip),
 		};
 	});
@@ -26415,7 +26420,7 @@ const chooseCluster = (hosts, given, state = 'running') => {
 			: 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set';
 		return { kind: 'none', facts: { what, next, ...describeHosts(hosts) } };
 	}
-	const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_PEER_PORT */ .uQ);
+	const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll);
 	const running = filterEtcds(meant, (etcd) => etcd.running !== undefined);
 	if (meant.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
 		const what = 'the hosts have several etcd clusters';
@@ -26448,7 +26453,7 @@ const chooseClusterAtOtherPorts = (hosts, { clientPort, peerPort, ...given }, { 
 const filterEtcds = (hosts, keep) => hosts.map((host) => ({ ...host, etcds: host.etcds.filter((etcd) => keep(etcd, host)) }));
 const peerPortOf = (etcd) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .portOf */ .HM)(peerUrlsOfEtcd(etcd)[0] ?? DEFAULT_PEER_URL);
 const advertisedHostnames = (etcd) => [...peerUrlsOfEtcd(etcd), ...clientUrls(etcd)].map(({ hostname }) => hostname);
-const advertisesHost = (etcd, { member, aliases = [] }) => advertisedHostnames(etcd).some((hostname) => hostname === hostnameOf(member) || hostname === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .inUrl */ .Hc)(member.address) || aliases.includes(hostname));
+const advertisesHost = (etcd, { member, aliases = [] }) => advertisedHostnames(etcd).some((hostname) => hostname === hostnameOf(member) || hostname === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .urlHost */ .cz)(member.address) || aliases.includes(hostname));
 const possibleAliases = (host) => !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isIpAddress */ .oX)(host.member.address) || host.etcds.some((etcd) => advertisesHost(etcd, host))
 	? []
 	: [...new Set(host.etcds.flatMap(advertisedHostnames))].filter((hostname) => !(0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isIpAddress */ .oX)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .bareHost */ .n0)(hostname)) && !LOCAL_HOSTNAMES.includes(hostname));
@@ -26471,7 +26476,7 @@ const describeHosts = (hosts) => (0,_failure_js__WEBPACK_IMPORTED_MODULE_5__/* .
 const LOCAL_HOSTNAMES = ['0.0.0.0', '[::]', '127.0.0.1', 'localhost'];
 const withAdvertisedUrls = (member, etcd, model) => {
 	const hostname = hostnameOf(member);
-	const forClients = member.peer === undefined ? hostname : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .inUrl */ .Hc)(member.address);
+	const forClients = member.peer === undefined ? hostname : (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_8__/* .urlHost */ .cz)(member.address);
 	const atAddress = (url, at = hostname) => url && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .originOf */ .yv)(url, at);
 	const best = (urls, at = hostname) => {
 		const url = urls.find((one) => one.hostname === at) ?? urls[0];
@@ -26487,7 +26492,7 @@ const withAdvertisedUrls = (member, etcd, model) => {
 const isLocalUrl = (url) => URL.canParse(url) && LOCAL_HOSTNAMES.includes(new URL(url).hostname);
 const withReachablePeerUrl = (member, etcd) => {
 	const certificate = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_3__/* .startSettings */ .Y_)(etcd)?.value('peer-cert-file') ?? '';
-	const mayMove = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isPlainUrl */ .Aj)(member.peerUrl) || (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(certificate) === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(etcd.serviceName ?? '');
+	const mayMove = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .isPlainUrl */ .Aj)(member.peerUrl) || (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(certificate) === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(etcd.serviceName ?? '');
 	return mayMove && isLocalUrl(member.peerUrl) && !isLocalUrl(member.clientUrl)
 		? { ...member, peerUrl: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_7__/* .originOf */ .yv)(new URL(member.peerUrl), new URL(member.clientUrl).hostname) }
 		: member;
@@ -26537,7 +26542,7 @@ const listMismatches = (members, listed) => [
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
@@ -26559,7 +26564,7 @@ const programPaths = ({ running }, { binDir }, tool) => {
 	const program = running?.program ?? '';
 	if (tool === 'etcd')
 		return [program];
-	return [...new Set([(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`);
+	return [...new Set([(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`);
 };
 const selfMadeFolder = (etcd) => etcd.running && (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .usesAutoTls */ .l3)((0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .startSettings */ .Y_)(etcd)?.known ?? [], 'auto-tls')
 	? `${etcd.running.dataDir}/fixtures`
@@ -26572,7 +26577,7 @@ const tlsFiles = (etcd, { caDir }) => {
 		return { served: `${selfMadeIn}/client/cert.pem`, trusted: '', ca: '', pairs: [] };
 	const [served, trusted] = [path('cert-file'), path('trusted-ca-file')];
 	if (caDir !== undefined) {
-		const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)({ caDir });
+		const { ca, serverCertificate: certificate, serverKey: key } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)({ caDir });
 		return { served, trusted, ca, pairs: [{ certificate, key }] };
 	}
 	const pairs = ['', 'peer-', 'peer-client-']
@@ -26654,7 +26659,7 @@ const choosePrograms = (etcd, given, files) => {
 };
 const chooseTls = (etcd, given, files) => {
 	if (selfMadeFolder(etcd))
-		return _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .UNVERIFIED_TLS */ .GQ;
+		return _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNVERIFIED_TLS */ .GQ;
 	const { trusted, ca, pairs } = tlsFiles(etcd, given);
 	// Without a trusted CA, etcd asks for no client certificate.
 	const isAccepted = (pem) => trusted === '' || (allowsClientAuth(pem) && (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_6__/* .isTrustedBy */ .Z8)(pem, pemAt(files, ca)));
@@ -26699,7 +26704,7 @@ const allowsClientAuth = (pem) => {
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 
 
@@ -26740,14 +26745,14 @@ const inputChanges = ({ layout, etcd }, { places, unit }) => {
 	const wal = walInput(places);
 	const [clientPort, peerPort] = presentPorts(places);
 	const sets = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(isOtherName && _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name), `service-name to ${name}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(isOtherName && _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name), `service-name to ${name}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(places.dataDir !== '' && places.dataDir !== layout.dataDir, `data-dir to ${places.dataDir}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(wal !== undefined && wal !== '' && wal !== layout.walDir, `wal-dir to ${wal}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(clientPort !== undefined && clientPort !== etcd.clientPort, `client-port to ${clientPort}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(peerPort !== undefined && peerPort !== etcd.peerPort, `peer-port to ${peerPort}`),
 	];
 	const drops = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(isOtherName && unit.endsWith('.service') && !_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name), 'leave service-name out'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(isOtherName && unit.endsWith('.service') && !_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .SERVICE_NAME */ .OX.test(name), 'leave service-name out'),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(wal === '' && layout.walDir !== '', 'leave wal-dir out'),
 	];
 	return [...(0,_findings_js__WEBPACK_IMPORTED_MODULE_2__/* .when */ .z)(sets.length > 0, `set ${sets.join(', ')}`), ...drops].join(' and ');
@@ -26785,7 +26790,7 @@ const walInput = ({ walDir }) => {
 /* harmony export */ });
 /* unused harmony exports relationOf, relationBeforeBootstrap */
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
@@ -26807,7 +26812,7 @@ const relationOf = (desired, member, places) => {
 	}
 	const mine = [layout.dataDir, layout.walDir].filter((path) => path !== '');
 	const theirs = [places.dataDir, places.walDir].filter((path) => path !== '');
-	if (mine.some((path) => theirs.some((other) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(path, other) || (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(other, path))))
+	if (mine.some((path) => theirs.some((other) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(path, other) || (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(other, path))))
 		return 'data';
 	const wanted = [etcd.clientPort, etcd.peerPort, ...(0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .metricsPorts */ .iV)(etcd)];
 	const taken = [
@@ -26844,11 +26849,11 @@ const othersBeforeBootstrap = (desired, member, host) => [
 ];
 const dormantOthers = (desired, member, host, relate = relationOf) => {
 	const { foreignEtcd, dormantEtcd = [], foundData = [] } = host;
-	const live = foreignEtcd.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlaces */ .Ch)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF);
+	const live = foreignEtcd.map((fact) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW);
 	// Our own running service is among these facts if its unit is not one that an administrator wrote.
-	const own = (name) => host.process !== undefined && name === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
+	const own = (name) => host.process !== undefined && name === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
 	const dormant = dormantEtcd.flatMap((fact) => {
-		const places = own(fact.name) ? undefined : (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlaces */ .Ch)(fact);
+		const places = own(fact.name) ? undefined : (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact);
 		return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
 			? []
 			: [{ fact, places }];
@@ -26870,7 +26875,7 @@ const isRunningStaticPod = ({ kind }, { dataDir, peerUrls }, facts, live) => kin
 	live.some((places, at) => facts[at]?.container !== undefined &&
 		(places.dataDir === dataDir || places.peerUrls.some((url) => peerUrls.includes(url))));
 const describeRunningEtcd = (desired, member, fact, relate = relationOf) => {
-	const places = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlaces */ .Ch)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF;
+	const places = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)(fact) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW;
 	const { pid, unit, container, byHand } = fact;
 	const relation = relate(desired, member, places, container ?? unit);
 	const where = container !== undefined
@@ -26951,7 +26956,7 @@ const describeDormantEtcd = (desired, member, fact, places, relate) => {
 	};
 };
 const describeOrphanData = (desired, member, { dir, holder }) => {
-	const places = { ..._etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF, dataDir: dir };
+	const places = { ..._etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW, dataDir: dir };
 	const relation = relationOf(desired, member, places);
 	const who = holder === undefined ? '' : `, which ${holder.command || 'a process'} (pid ${holder.pid}) has open`;
 	return {
@@ -26979,17 +26984,17 @@ const ownerSuffix = (dir) => {
 	const owner = OWNERS.find(([pattern]) => pattern.test(dir))?.[1];
 	return owner === undefined ? '' : ` (${owner})`;
 };
-const outsideOwnService = ({ layout }, { foreignEtcd }) => foreignEtcd.filter(({ unit }) => unit !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout));
+const outsideOwnService = ({ layout }, { foreignEtcd }) => foreignEtcd.filter(({ unit }) => unit !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout));
 const adviceOnMoved = (desired, host) => (0,_advice_js__WEBPACK_IMPORTED_MODULE_5__/* .adviceOnOtherEtcd */ .Mh)(desired, {
 	situation: 'moved',
-	places: (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF,
-	unit: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout),
+	places: (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW,
+	unit: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout),
 });
 const adviceOnSameServiceName = (desired, member, host) => {
-	const places = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF;
+	const places = (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_4__/* .currentMemberOn */ .Pv)(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW;
 	const relation = relationOf(desired, member, places);
 	const isRunning = host.process !== undefined;
-	const unit = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
+	const unit = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
 	const SITUATIONS = {
 		member: 'moved',
 		data: isRunning ? 'data in use' : 'another at rest',
@@ -27008,7 +27013,7 @@ const adviceOnSameServiceName = (desired, member, host) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   M: function() { return /* binding */ replacedUnits; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25427);
 
@@ -27020,11 +27025,11 @@ const replacedUnits = (layout, member, { dormantEtcd = [] }) => {
 		const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .startSettings */ .Y_)(unit);
 		return (settings !== undefined &&
 			(settings.path('data-dir') === layout.dataDir ||
-				(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(settings.path('cert-file')) === layout.caDir ||
+				(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(settings.path('cert-file')) === layout.caDir ||
 				settings.urls('initial-advertise-peer-urls').includes(member.peerUrl)));
 	};
 	return dormantEtcd
-		.filter((unit) => !layout.adopted && unit.name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && isRetired(unit) && isReplaced(unit))
+		.filter((unit) => !layout.adopted && unit.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && isRetired(unit) && isReplaced(unit))
 		.map(({ name }) => name);
 };
 
@@ -27173,7 +27178,7 @@ const shownPlan = (plan) => {
 const downgradeTarget = (cluster) => cluster?.statuses?.find(({ downgradeTo }) => downgradeTo !== undefined)?.downgradeTo;
 const withoutOurDowngrade = (observed) => {
 	const { hosts, cluster } = observed;
-	if (cluster?.statuses === undefined || !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDowngradeNote */ .a)(hosts))
+	if (cluster?.statuses === undefined || !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDowngradeMarker */ .x)(hosts))
 		return observed;
 	const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status);
 	return { ...observed, cluster: { ...cluster, statuses } };
@@ -27539,7 +27544,7 @@ const limitChangesUntilRaftSnapshots = (desired, observed, changes) => {
 /* harmony export */   pl: function() { return /* binding */ laterFindings; },
 /* harmony export */   qK: function() { return /* binding */ incompleteMemberLists; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(78766);
@@ -27688,7 +27693,7 @@ const snapshotToolFindings = ({ release, layout }, { host, version }, next = `se
 	const tool = (0,_etcd_storage_data_js__WEBPACK_IMPORTED_MODULE_5__/* .snapshotTool */ .xz)(version);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_11__/* .when */ .z)(release.kept === true && host.binaries[tool] === undefined, {
 		kind: 'snapshot-tool-missing',
-		problem: `there is no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, tool)}, which is needed to verify a snapshot`,
+		problem: `there is no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, tool)}, which is needed to verify a snapshot`,
 		next,
 	});
 };
@@ -27700,10 +27705,10 @@ const snapshotToolFindings = ({ release, layout }, { host, version }, next = `se
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   FZ: function() { return /* binding */ parseSnapshotName; },
 /* harmony export */   G2: function() { return /* binding */ newestCompleteSnapshot; },
 /* harmony export */   Ip: function() { return /* binding */ chooseSnapshot; },
 /* harmony export */   M: function() { return /* binding */ refuseSnapshotOfSuccessor; },
-/* harmony export */   YD: function() { return /* binding */ factsInName; },
 /* harmony export */   gN: function() { return /* binding */ ownSnapshotsNewestFirst; },
 /* harmony export */   j8: function() { return /* binding */ refuseSnapshotOfNeighbour; },
 /* harmony export */   kI: function() { return /* binding */ newestSnapshotsOfLaterClusters; },
@@ -27722,9 +27727,9 @@ const snapshotToolFindings = ({ release, layout }, { host, version }, next = `se
 
 
 
-const NAME = /^etcd-([0-9a-f]{1,16})-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-rev(\d{1,20})\.db(?:\.age|\.gz){0,3}$/;
-const factsInName = (name) => {
-	const [, clusterId = '', year, month, dayAndHour, minute, second, revision = ''] = NAME.exec(name) ?? [];
+const SNAPSHOT_NAME = /^etcd-([0-9a-f]{1,16})-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-rev(\d{1,20})\.db(?:\.age|\.gz){0,3}$/;
+const parseSnapshotName = (name) => {
+	const [, clusterId = '', year, month, dayAndHour, minute, second, revision = ''] = SNAPSHOT_NAME.exec(name) ?? [];
 	const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`;
 	return clusterId === '' || Number.isNaN(Date.parse(time))
 		? { clusterId: '', time: '', revision: '' }
@@ -27732,7 +27737,7 @@ const factsInName = (name) => {
 };
 const storedSnapshot = (member, dir, { recordedSize, ...file }) => ({
 	...file,
-	...factsInName(file.name),
+	...parseSnapshotName(file.name),
 	member,
 	path: `${dir}/${file.name}`,
 	complete: (0,_etcd_storage_snapshot_file_js__WEBPACK_IMPORTED_MODULE_1__/* .hasDigestBySize */ .hr)(file.size) && file.size === recordedSize,
@@ -27749,10 +27754,10 @@ const describeClusters = (snapshots) => [...new Set(snapshots.map(({ clusterId }
 const chooseSnapshot = (files, { from, clusterId: named, destroyedId, dir }) => {
 	const snapshots = ownSnapshotsNewestFirst(files);
 	const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '');
-	const usual = snapshots.length === 0
+	const defaultAdvice = snapshots.length === 0
 		? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that the snapshots operation lists'
 		: 'set restore-from to one of the names that the snapshots operation lists';
-	const refuse = (why, next = usual) => {
+	const refuse = (why, next = defaultAdvice) => {
 		throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) });
 	};
 	if (from.kind === 'name') {
@@ -27763,11 +27768,11 @@ const chooseSnapshot = (files, { from, clusterId: named, destroyedId, dir }) => 
 		const found = copies.find(({ complete }) => complete) ?? copies[0];
 		return found ?? refuse(`${from.name} is neither a file on this machine nor in ${dir} on any host`);
 	}
-	const own = snapshots.filter((snapshot) => clusterId === '' || snapshot.clusterId === clusterId);
-	if (own.some((snapshot) => snapshot.clusterId !== own[0].clusterId))
+	const candidates = snapshots.filter((snapshot) => clusterId === '' || snapshot.clusterId === clusterId);
+	if (candidates.some((snapshot) => snapshot.clusterId !== candidates[0].clusterId))
 		refuse('the hosts have snapshots of several clusters');
 	const limit = from.kind === 'time' ? ` from ${from.time} or earlier` : '';
-	return (own.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
+	return (candidates.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
 		refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`));
 };
 const neighbourPeerUrl = (inSnapshot, own) => {
@@ -27778,12 +27783,12 @@ const neighbourPeerUrl = (inSnapshot, own) => {
 	return theirs.find(({ hostname }) => own.addresses.includes((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_5__/* .bareHost */ .n0)(hostname)))?.origin;
 };
 const refuseSnapshotOfNeighbour = ({ name, clusterId }, inSnapshot, own) => {
-	const beside = neighbourPeerUrl(inSnapshot, own);
-	if (beside === undefined)
+	const neighbourUrl = neighbourPeerUrl(inSnapshot, own);
+	if (neighbourUrl === undefined)
 		return;
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 		what: 'cannot choose a snapshot',
-		why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${beside}`,
+		why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${neighbourUrl}`,
 		next: 'check service-name, peer-port and snapshot-dir; to restore that snapshot here anyway, set restore-from to its name',
 	});
 };
@@ -27858,7 +27863,7 @@ const replacesCa = (stages) => stages.some((stage) => stage.kind === 'roll' && s
 /* harmony export */   lJ: function() { return /* binding */ confirm; },
 /* harmony export */   z: function() { return /* binding */ firstStart; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(77913);
 /* harmony import */ var _other_etcds_retired_units_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(95747);
 
@@ -27909,7 +27914,7 @@ const prepare = {
 		const note = {
 			member: host.member.name,
 			act: 'note-bootstrap',
-			reason: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName)} lets the next run resume an interrupted bootstrap`,
+			reason: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName)} lets the next run resume an interrupted bootstrap`,
 		};
 		return preparations(layout, host, [note, ...failedStartCleanup(host)]);
 	}),
@@ -28619,7 +28624,9 @@ const endDowngrade = {
 	digest: 'nothing',
 	plan: ({ desired, observed, upgrade, enablesDowngrade }) => {
 		const changesMinor = upgrade?.from.some(({ version }) => (0,cluster_version/* minorOf */.Hs)(version) !== (0,cluster_version/* minorOf */.Hs)(upgrade.to));
-		const isUnderWay = enablesDowngrade || (0,cluster_observed/* hasDowngradeNote */.a)(observed.hosts) || (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined;
+		const isUnderWay = enablesDowngrade ||
+			(0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts) ||
+			(0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined;
 		return (changesMinor && isUnderWay ? desired.members : []).map(({ name }) => ({
 			member: name,
 			reason: 'until then etcd accepts no new members, and no upgrade',
@@ -28731,8 +28738,8 @@ const BEFORE_37 = 'a precaution, because this 3.7 release cannot read what 3.5 m
 const AFTER_UPGRADE = 'a precaution, because etcd 3.6 can restart with an outdated member list';
 const AFTER_CHANGE = 'without it, restarts of etcd 3.6 could bring back the members from before this change';
 
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/plan/state/added-tls.ts
 var added_tls = __webpack_require__(38451);
 // EXTERNAL MODULE: ./src/plan/state/adopted.ts
@@ -28751,7 +28758,7 @@ const tlsFiles = {
 		if (desired.tlsStep !== 'listen' || !(0,adopted/* isAdopted */.YP)(host) || !(0,added_tls/* needsTlsFiles */.g0)(host))
 			return [];
 		const { dns, ips } = (0,added_tls/* firstCertificateRequest */.R_)(desired, member, host).sans;
-		const folder = (0,places/* addedTlsDir */.Tz)(host.adopted.layout.serviceName);
+		const folder = (0,paths/* addedTlsDir */.Tz)(host.adopted.layout.serviceName);
 		return { member: member.name, reason: `in ${folder}, for ${[...dns, ...ips].join(', ')}` };
 	}),
 };
@@ -29282,7 +29289,7 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(16887);
@@ -29301,7 +29308,7 @@ const otherClustersNotes = ({ snapshots, cluster }) => {
 
 
 const startFlagsOf = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .memoizeByObject */ .jH)((host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)).known);
-const addedTlsFiles = ({ adopted }) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(adopted.layout.serviceName) });
+const addedTlsFiles = ({ adopted }) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)({ caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(adopted.layout.serviceName) });
 const usesAddedTlsFiles = (host) => startFlagsOf(host).some(({ value }) => value === addedTlsFiles(host).serverCertificate);
 const needsTlsFiles = (host) => !usesAddedTlsFiles(host) && (0,_etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_3__/* .portsWithoutCertificate */ .Ku)(startFlagsOf(host)).length > 0;
 const tlsRequestFor = ({ tlsStep: step, etcdUser }, host) => {
@@ -29361,7 +29368,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 		...(forPeers && { peerCertificate: certificate, peerKey: key }),
 	};
 	const files = { ...layout.adopted.files, ...added, ...(forPeers && { peerCa: ca }) };
-	const caDir = ports.includes('') ? (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(layout.serviceName) : layout.caDir;
+	const caDir = ports.includes('') ? (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .addedTlsDir */ .Tz)(layout.serviceName) : layout.caDir;
 	return {
 		...host,
 		files: { ...host.files, ...added },
@@ -29387,7 +29394,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 /* harmony export */   YP: function() { return /* binding */ isAdopted; },
 /* harmony export */   o4: function() { return /* binding */ orOwnLayout; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
 
@@ -29395,7 +29402,7 @@ const withAddedTlsFiles = (host, { certificates }) => {
 
 const isAdopted = (host) => host.adopted !== undefined;
 const startOf = ({ adopted, environment, process }) => {
-	const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
+	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const { unitText, config: copy } = adopted.override;
 	const units = [...adopted.units, ...(unitText === undefined ? [] : [{ path: dropIn, unitText }])];
 	return {
@@ -29443,7 +29450,7 @@ const currentMemberOn = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1
 	return {
 		managedBy: runBy ? 'container' : (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .isOurUnit */ .ru)(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
 		holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
-		...(placesOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF),
+		...(placesOf(host) ?? _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW),
 	};
 });
 const managerOf = (host) => currentMemberOn(host)?.managedBy;
@@ -29456,14 +29463,21 @@ const placesOf = (host) => {
 	if (adopted) {
 		const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .serviceSettings */ .xw)(host);
 		const { dataDir, walDir } = adopted.layout;
-		return { ...(settings ? (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .placesIn */ .yN)(settings) : _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_PLACES */ .KF), dataDir, walDir };
+		return { ...(settings ? (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsFromSettings */ .mf)(settings) : _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .UNKNOWN_LOCATIONS */ .IW), dataDir, walDir };
 	}
 	if (process)
-		return (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlaces */ .Ch)({ argv: process.argv, variables: byName(environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)) });
+		return (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)({
+			argv: process.argv,
+			variables: byName(environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .processVariables */ .vO)(environment)),
+		});
 	const unitText = service.unit?.text;
 	if (unitText === undefined)
 		return undefined;
-	return (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .findPlaces */ .Ch)({ argv: [], unitText, variables: byName(environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .nextStartVariables */ .fZ)(environment)) });
+	return (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .locationsOf */ .Ue)({
+		argv: [],
+		unitText,
+		variables: byName(environment && (0,_etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_0__/* .nextStartVariables */ .fZ)(environment)),
+	});
 };
 const byName = (variables = []) => Object.fromEntries(variables.map(({ name, value = '' }) => [name, value]));
 
@@ -29617,7 +29631,7 @@ const remedyAtOldPort = (desired, { peerUrls: [url = ''] }) => {
 /* harmony export */   ue: function() { return /* binding */ inputChooser; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
 /* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(45084);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(55640);
@@ -29641,7 +29655,7 @@ const flagsToInherit = (host) => {
 	return all.filter(({ name, value = '' }) => !LEFT_BEHIND.test(name) && (0,_etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__/* .judgeFlag */ .GV)('', { name, value }, flags)?.verdict !== 'refused');
 };
 const maybeSecret = ({ name, value }) => value === undefined || (0,_etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__/* .redactValue */ .FI)(`--${name}`, value) !== value;
-const describeOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) ? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), isOurs: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedIn */ .U8)(text) } : undefined;
+const describeOurUnit = (text) => (0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .isOurUnit */ .ru)(text) ? { ...(0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inputsFromUnit */ .Ae)(text), isOurs: true, inherited: (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_4__/* .inheritedFromUnit */ .Fx)(text) } : undefined;
 const memberFromOurUnit = (host, text) => {
 	const unit = describeOurUnit(text);
 	return unit && { ...unit, host };
@@ -29651,7 +29665,7 @@ const presentMemberOn = ({ ownLayout }, host) => {
 	if (ours || !ownLayout || !(0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .isAdopted */ .YP)(host))
 		return ours;
 	const { layout } = host.adopted;
-	const settings = { ...(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)), program: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
+	const settings = { ...(0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_3__/* .foreignSettings */ .UA)((0,_adopted_js__WEBPACK_IMPORTED_MODULE_6__/* .startOf */ .GH)(host)), program: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd') };
 	const withDropIns = host.service.unit?.text ?? '';
 	const names = flagsToInherit(host)
 		.filter((flag) => !maybeSecret(flag))
@@ -29724,7 +29738,8 @@ const servedVersion = (host, cluster) => cluster?.statuses?.find(({ member }) =>
 const servedVersions = ({ hosts, cluster, }) => [
 	...new Set(hosts.flatMap((host) => servedVersion(host, cluster) || [])),
 ];
-const isDowngradeEnabled = ({ hosts, cluster }) => (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__/* .hasDowngradeNote */ .a)(hosts) || cluster?.statuses?.some(({ downgradeTo }) => downgradeTo !== undefined) === true;
+const isDowngradeEnabled = ({ hosts, cluster }) => (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_0__/* .hasDowngradeMarker */ .x)(hosts) ||
+	cluster?.statuses?.some(({ downgradeTo }) => downgradeTo !== undefined) === true;
 const installedVersion = ({ binaries, process }) => {
 	const { sha256 = '', version = '' } = binaries.etcd ?? {};
 	return process === undefined || process.exeSha256 === '' || process.exeSha256 === sha256 ? version : '';
@@ -29767,7 +29782,7 @@ const withWayToListeners = (member, settings) => {
 	const { detours, ...direct } = member;
 	const bound = (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_0__/* .socketsIn */ .GJ)(settings?.urls('listen-client-urls').join() ?? '');
 	const bindsAddress = bound.some(({ address }) => address === member.address);
-	return bindsAddress && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .standInAddress */ .ek)(member) === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? direct : member;
+	return bindsAddress && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(member) === _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .EVERY_ADDRESS */ .rI ? direct : member;
 };
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls'];
 const separatePeer = ({ address }, clientUrls, peerUrls) => {
@@ -29785,7 +29800,7 @@ const withAddressesOfUnit = (given, { address, name, words }) => {
 	return { ...kept, ...detoursDuringChange({ address, ...words }, kept) };
 };
 const detoursDuringChange = (now, next) => {
-	const [from, to] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .standInAddress */ .ek)(now), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .standInAddress */ .ek)(next)];
+	const [from, to] = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(now), (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .substituteAddress */ .fm)(next)];
 	const viaLoopback = { to: now.address, via: _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_3__/* .LOOPBACK */ .Ws };
 	if (now.address !== next.address)
 		return from === undefined
@@ -29828,74 +29843,77 @@ var addresses = __webpack_require__(52718);
 var plan = __webpack_require__(48720);
 ;// CONCATENATED MODULE: ./src/plan/users/gateway-identity.ts
 /*
- * etcd's JSON gateway connects to its member with the member's own certificate. etcd ignores the name in that
- * only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). So whoever the gateway
- * lets in can act under that name: a certificate without a CN, and everybody at a listener without TLS.
+ * etcd's JSON gateway connects to its member with the member's own certificate. etcd ignores that
+ * certificate's CN only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). Any
+ * client that the gateway admits can therefore impersonate that user: a client whose certificate has no CN,
+ * and every client of a listener without TLS.
  */
 
 
 
 
 
-const remedyForLentNames = ({ users = [], etcdUser }, { seen }, lent) => {
-	const names = lent.map(auth_users/* showName */.$i).join(', ');
-	if (lent.includes(auth_users/* ROOT */.Dl))
+const adviceOnImpersonation = ({ users = [], etcdUser }, { seen }, exposedUsers) => {
+	const names = exposedUsers.map(auth_users/* showName */.$i).join(', ');
+	if (exposedUsers.includes(auth_users/* ROOT */.Dl))
 		return 'first give the members another CN with certificate-subject, and this action etcd-user and etcd-password';
 	const steps = [
 		...(0,findings/* when */.z)(etcdUser === undefined, seen.isOn
 			? 'deploy only a further user with root: true and login: password, then make it etcd-user and etcd-password'
 			: 'set etcd-user to root, and etcd-password to the password that you want root to have'),
-		...(0,findings/* when */.z)(lent.includes(etcdUser ?? ''), 'set etcd-user to a different user'),
-		...(0,findings/* when */.z)(users.some(({ name }) => lent.includes(name)), `take ${names} out of users`),
-		...(0,findings/* when */.z)(lent.some((name) => seen.names.includes(name)), `delete ${names} with etcdctl user delete`),
+		...(0,findings/* when */.z)(exposedUsers.includes(etcdUser ?? ''), 'set etcd-user to a different user'),
+		...(0,findings/* when */.z)(users.some(({ name }) => exposedUsers.includes(name)), `take ${names} out of users`),
+		...(0,findings/* when */.z)(exposedUsers.some((name) => seen.names.includes(name)), `delete ${names} with etcdctl user delete`),
 	];
 	return steps.join('; then ');
 };
-const judgeLentNames = (desired, auth) => {
+const checkGatewayImpersonation = (desired, auth) => {
 	const { authConfigs, seen, endsOn, changes } = auth;
 	const { users = [], certificates } = desired;
-	const isUser = (name) => (0,client_auth/* ownNames */.Dx)(desired, authConfigs).includes(name) ||
+	const isUser = (name) => (0,client_auth/* deployUserNames */.dv)(desired, authConfigs).includes(name) ||
 		users.some((user) => user.name === name) ||
 		seen.users.some((user) => user.name === name && user.roles.length > 0);
-	const lending = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName));
-	const plainAt = lending.flatMap((authConfig) => authConfig.plainAt);
-	// A user with the role root gains nothing, and is the way to `etcd-user` while authentication is on.
-	const limited = users.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot).map(({ name }) => name);
+	const exposing = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName));
+	const plainAt = exposing.flatMap((authConfig) => authConfig.plainAt);
+	// A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
+	const nonRootPasswordUsers = users
+		.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
+		.map(({ name }) => name);
 	const hasRoot = (name) => users.find((user) => user.name === name)?.isRoot ??
 		seen.users.some((user) => user.name === name && user.roles.includes(auth_users/* ROOT */.Dl));
 	const issued = (certificates.clients ?? []).filter(({ name, usesPassword }) => usesPassword && !hasRoot(name));
-	const hasNameless = limited.length > 0 || issued.length > 0;
+	const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || issued.length > 0;
 	const isPlainOnNetwork = !plainAt.every(addresses/* isLoopbackAddress */.Ow);
 	const who = [
-		...(0,findings/* when */.z)(hasNameless, 'has a certificate without a name (CN), as clients with a password do'),
+		...(0,findings/* when */.z)(hasClientsWithoutCn, 'has a certificate without a name (CN), as clients with a password do'),
 		...(0,findings/* when */.z)(plainAt.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
 	];
-	if (lending.length === 0 || who.length === 0)
+	if (exposing.length === 0 || who.length === 0)
 		return { findings: [], warnings: [] };
-	const lent = [...new Set(lending.map(({ servedName }) => servedName))];
-	const problem = `whoever ${who.join(', or ')}, can act as the members' user ${lent.map(auth_users/* showName */.$i).join(', ')} without any password, because etcd's JSON gateway lends it that name`;
-	const next = remedyForLentNames(desired, auth, lent);
+	const exposedUsers = [...new Set(exposing.map(({ servedName }) => servedName))];
+	const problem = `whoever ${who.join(', or ')}, can act as the members' user ${exposedUsers.map(auth_users/* showName */.$i).join(', ')} without any password, because etcd's JSON gateway lends it that name`;
+	const next = adviceOnImpersonation(desired, auth, exposedUsers);
 	if (seen.isOn && issued.length > 0) {
 		const names = issued.map(({ name }) => name).join(', ');
 		const finding = {
 			kind: 'members-name-lent',
 			about: (0,plan/* aboutInput */.qj)('client-certificates'),
-			problem: `the certificate for ${names} would have no common name (CN), so etcd's JSON gateway would let it act as the members' user ${lent.map(auth_users/* showName */.$i).join(', ')} without a password`,
+			problem: `the certificate for ${names} would have no common name (CN), so etcd's JSON gateway would let it act as the members' user ${exposedUsers.map(auth_users/* showName */.$i).join(', ')} without a password`,
 			next: `remove ${names} from client-certificates until you have done this: ${next}`,
 		};
 		return { findings: [finding], warnings: [] };
 	}
-	const opens = seen.isOn
-		? changes.some(({ user, account }) => limited.includes(user) && (account === 'add-with-password' || account === 'replace'))
-		: hasNameless || isPlainOnNetwork;
+	const isNewlyExposed = seen.isOn
+		? changes.some(({ user, account }) => nonRootPasswordUsers.includes(user) && (account === 'add-with-password' || account === 'replace'))
+		: hasClientsWithoutCn || isPlainOnNetwork;
 	return {
-		findings: (0,findings/* when */.z)(opens, {
+		findings: (0,findings/* when */.z)(isNewlyExposed, {
 			kind: 'members-name-lent',
 			about: (0,plan/* aboutInput */.qj)(seen.isOn ? 'users' : 'authentication'),
 			problem: `after this run, ${problem}`,
 			next,
 		}),
-		warnings: (0,findings/* when */.z)(!opens, `${problem}; ${next}`),
+		warnings: (0,findings/* when */.z)(!isNewlyExposed, `${problem}; ${next}`),
 	};
 };
 
@@ -29905,12 +29923,17 @@ const judgeLentNames = (desired, auth) => {
 
 
 const checkClientAccess = (desired, auth) => {
-	const { findings, warnings } = judgeLentNames(desired, auth);
+	const { findings, warnings } = checkGatewayImpersonation(desired, auth);
 	return { findings, warnings: [...warnings, ...missingUserWarnings(desired, auth)] };
 };
 const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
 	const { users = [], certificates } = desired;
-	const known = [auth_users/* ROOT */.Dl, ...(0,client_auth/* ownNames */.Dx)(desired, authConfigs), ...users.map(({ name }) => name), ...seen.names];
+	const known = [
+		auth_users/* ROOT */.Dl,
+		...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs),
+		...users.map(({ name }) => name),
+		...seen.names,
+	];
 	const missing = (certificates.clients ?? []).filter(({ name }) => endsOn && !known.includes(name));
 	const readsNames = authConfigs.some((authConfig) => authConfig.readsNames);
 	const byCertificate = missing.filter(({ usesPassword }) => readsNames && !usesPassword);
@@ -29929,9 +29952,9 @@ const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Dx: function() { return /* binding */ ownNames; },
 /* harmony export */   PS: function() { return /* binding */ authConfigsOf; },
 /* harmony export */   Uz: function() { return /* binding */ neededUsers; },
+/* harmony export */   dv: function() { return /* binding */ deployUserNames; },
 /* harmony export */   nh: function() { return /* binding */ authConfigOfRunningMember; },
 /* harmony export */   u0: function() { return /* binding */ lockOutFindings; }
 /* harmony export */ });
@@ -29970,14 +29993,14 @@ const effectiveFlags = (host) => host.environment?.process
 const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_8__/* .hostOf */ .w4)(observed, member);
 	const { adopted, files } = host;
-	const isTheirs = adopted !== undefined || host.runBy !== undefined;
-	const flags = isTheirs ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member);
-	const countsNames = !adopted || hasCertificateLogin(flags);
-	const readsNames = member.clientUrl.startsWith('https:') && countsNames;
+	const isForeign = adopted !== undefined || host.runBy !== undefined;
+	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member);
+	const checksCommonNames = !adopted || hasCertificateLogin(flags);
+	const readsNames = member.clientUrl.startsWith('https:') && checksCommonNames;
 	const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`];
-	// A forecast marks the certificates that it foresees. Those of other tools keep their subject, and
-	// their first ones have `subject`.
-	const isNew = !isTheirs && (file === undefined || 'names' in file || !host.hasMemberData);
+	// In a forecast, a certificate that is yet to be issued has `names`. An adopted member's certificate
+	// keeps its subject when it is renewed, and has `subject` if it is the member's first.
+	const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData);
 	const isKnown = readsNames && (isNew || !observed.users?.withOtherPair.includes(member.name));
 	const nameIn = (one) => isNew || (one && 'subject' in one)
 		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)
@@ -29986,26 +30009,26 @@ const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 		member: member.name,
 		readsNames,
 		ownName: isKnown ? nameIn(file) : '',
-		servedName: countsNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
+		servedName: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
 		plainAt: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isPlain, address)),
 		isNew,
 		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
 	};
 });
-const ownNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
+const deployUserNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
 	? [...new Set(authConfigs.map(({ ownName }) => ownName).filter(Boolean))]
 	: [etcdUser];
 const neededUsers = (desired, authConfigs) => {
 	const { users = [], etcdUser } = desired;
-	const own = ownNames(desired, authConfigs);
-	return [...new Set([_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...own])]
+	const deployUsers = deployUserNames(desired, authConfigs);
+	return [...new Set([_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...deployUsers])]
 		.filter((name) => !users.some((user) => user.name === name))
 		.map((name) => ({
 		name,
 		usesPassword: name === etcdUser,
 		isRoot: true,
 		grants: [],
-		neededAs: !own.includes(name)
+		neededAs: !deployUsers.includes(name)
 			? 'etcd requires it'
 			: `this action logs in as it, with ${name === etcdUser ? 'etcd-password' : "the members' certificates"}`,
 	}));
@@ -30013,34 +30036,34 @@ const neededUsers = (desired, authConfigs) => {
 const lockOutFindings = (desired, auth) => {
 	const { authConfigs, seen, endsOn, changes } = auth;
 	const { users = [], etcdUser } = desired;
-	const own = ownNames(desired, authConfigs);
+	const deployUsers = deployUserNames(desired, authConfigs);
 	const membersWith = (test) => authConfigs.filter(test).map(({ member }) => member);
-	const [nameless, deaf] = [
+	const [withoutEtcdctlUser, withoutCertificateLogin] = [
 		membersWith(({ ownName }) => ownName === ''),
 		membersWith((authConfig) => !authConfig.readsNames),
 	];
 	const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && !seen.isOn && etcdUser === undefined && nameless.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
 			kind: 'no-login-of-action',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...nameless),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutEtcdctlUser),
 			problem: 'would not identify this action by a certificate, so authentication would lock it out',
 			next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && byCertificate.length > 0 && deaf.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
 			kind: 'certificates-name-nobody',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...deaf),
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutCertificateLogin),
 			problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
 			next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
 			setsFlags: ['client-cert-auth'],
 		}),
-		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(own.includes(name) && !isRoot, {
+		...users.flatMap(({ name, isRoot }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(deployUsers.includes(name) && !isRoot, {
 			kind: 'user-is-the-action',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
 			next: 'give it root: true, or give the client another name',
 		})),
-		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(seen.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...own].includes(user), {
+		...changes.flatMap(({ user, account }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(seen.isOn && account === 'replace' && [_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl, ...deployUsers].includes(user), {
 			kind: 'user-takes-no-password',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutInput */ .qj)('users'),
 			problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
@@ -30249,7 +30272,7 @@ const MAX_SHOWN = 10;
 const limitedAnnotations = (show, limit = MAX_SHOWN) => {
 	const all = [];
 	const texts = [];
-	let ended = 0;
+	let shownCount = 0;
 	return {
 		all,
 		add: (message) => {
@@ -30262,8 +30285,8 @@ const limitedAnnotations = (show, limit = MAX_SHOWN) => {
 				show(text);
 		},
 		end: () => {
-			const rest = texts.slice(Math.max(limit - 1, ended));
-			ended = all.length;
+			const rest = texts.slice(Math.max(limit - 1, shownCount));
+			shownCount = all.length;
 			if (rest.length === 1)
 				show(rest[0]);
 			if (rest.length > 1)
@@ -30362,7 +30385,7 @@ const columnsByLine = (widths, gap) => {
 
 
 
-const BEFORE_SHARING = 'The JSON report contains key names, but no values. Key names can be sensitive, so review the report before you share it.';
+const SHARING_WARNING = 'The JSON report contains key names, but no values. Key names can be sensitive, so review the report before you share it.';
 const diagnosisHeadline = ({ diagnosis }) => {
 	if (diagnosis === undefined)
 		return 'there is no diagnosis';
@@ -30463,10 +30486,10 @@ const memberGrid = ({ members }) => {
 const diagnosisSection = ({ diagnosis }) => {
 	if (diagnosis === undefined)
 		return [];
-	const drawn = ([head = [], ...rows]) => (0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .table */ .tp)(head, rows);
+	const toTable = ([head = [], ...rows]) => (0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .table */ .tp)(head, rows);
 	const [prefixes, ...keys] = spaceGrids(diagnosis);
 	const facts = databaseFacts(diagnosis).map(([label, text]) => `${label}: ${text}`);
-	const listed = (title, items) => items.length > 0 ? [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)(title), (0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .list */ .p_)(items)] : [];
+	const listSection = (title, items) => items.length > 0 ? [(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)(title), (0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .list */ .p_)(items)] : [];
 	return [
 		...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
 			(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)(`**Cause:** ${(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .escapeMarkdown */ .FV)(`${cause}.`)}`),
@@ -30476,15 +30499,15 @@ const diagnosisSection = ({ diagnosis }) => {
 				]
 				: []),
 		]),
-		...listed('### Not checked', diagnosis.unchecked),
-		...listed('### Space', facts),
-		...(prefixes ? [drawn(prefixes)] : []),
-		{ title: '<b>Single keys</b>', pieces: keys.map(drawn) },
+		...listSection('### Not checked', diagnosis.unchecked),
+		...listSection('### Space', facts),
+		...(prefixes ? [toTable(prefixes)] : []),
+		{ title: '<b>Single keys</b>', pieces: keys.map(toTable) },
 		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)('### Members'),
-		drawn(memberGrid(diagnosis)),
+		toTable(memberGrid(diagnosis)),
 		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)((0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .escapeMarkdown */ .FV)(timeLegend(diagnosis))),
-		...listed('### Notes', diagnosis.notes),
-		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)(BEFORE_SHARING),
+		...listSection('### Notes', diagnosis.notes),
+		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_8__/* .block */ .om)(SHARING_WARNING),
 	];
 };
 const gridLines = (grid, isNumber) => {
@@ -30499,35 +30522,35 @@ const gridLines = (grid, isNumber) => {
 };
 const memberGridLines = (diagnosis) => {
 	const { members } = diagnosis;
-	const drawn = (some) => gridLines(memberGrid({ ...diagnosis, members: some }), () => false);
+	const render = (some) => gridLines(memberGrid({ ...diagnosis, members: some }), () => false);
 	const groups = [];
 	for (const member of members) {
 		const last = groups.at(-1);
-		const fits = last && drawn([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= _columns_js__WEBPACK_IMPORTED_MODULE_9__/* .TABLE_WIDTH */ .k);
+		const fits = last && render([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= _columns_js__WEBPACK_IMPORTED_MODULE_9__/* .TABLE_WIDTH */ .k);
 		if (fits)
 			last.push(member);
 		else
 			groups.push([member]);
 	}
-	return groups.flatMap(drawn);
+	return groups.flatMap(render);
 };
 const diagnosisLines = ({ diagnosis }) => {
 	if (diagnosis === undefined)
 		return [];
-	const faint = (label, texts) => texts.flatMap((text) => (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelled */ .wW)(label, { text, tone: 'faint' }));
+	const faint = (label, texts) => texts.flatMap((text) => (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelledLines */ .tu)(label, { text, tone: 'faint' }));
 	return [
 		[],
 		// Names of keys come last in their rows, because they may be long.
 		...spaceGrids(diagnosis).flatMap((grid) => gridLines(grid, (at) => at < grid[0].length - 1 && grid[0][at] !== BAR_LEGEND)),
 		...memberGridLines(diagnosis),
-		...databaseFacts(diagnosis).flatMap(([label, text]) => (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelled */ .wW)(label, { text })),
-		...faint('Note', [timeLegend(diagnosis), ...diagnosis.notes, BEFORE_SHARING]),
-		...diagnosis.unchecked.flatMap((text) => (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelled */ .wW)('Not checked', { text, tone: 'warning' })),
+		...databaseFacts(diagnosis).flatMap(([label, text]) => (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelledLines */ .tu)(label, { text })),
+		...faint('Note', [timeLegend(diagnosis), ...diagnosis.notes, SHARING_WARNING]),
+		...diagnosis.unchecked.flatMap((text) => (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelledLines */ .tu)('Not checked', { text, tone: 'warning' })),
 		...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
 			[],
-			...(0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelled */ .wW)('Cause', { text: cause, tone: 'bad' }),
-			...(evidence ? (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelled */ .wW)('Evidence', { text: evidence }) : []),
-			...(next ? (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelled */ .wW)('Next', { text: next }) : []),
+			...(0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelledLines */ .tu)('Cause', { text: cause, tone: 'bad' }),
+			...(evidence ? (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelledLines */ .tu)('Evidence', { text: evidence }) : []),
+			...(next ? (0,_status_table_js__WEBPACK_IMPORTED_MODULE_6__/* .labelledLines */ .tu)('Next', { text: next }) : []),
 		]),
 		[],
 	];
@@ -30601,8 +30624,8 @@ const problemsByText = (error) => {
 const mergeProblems = (problems, hosts) => {
 	const keyOf = ({ where, what, why, state, next, nextRun, advice }) => JSON.stringify([where === undefined, what, why, state, next, nextRun, advice]);
 	const merged = (all, generalize) => (0,group_by/* groupBy */.$)(all, (problem) => keyOf(generalize(problem))).map((group) => {
-		const places = new Set(group.map(({ where }) => where));
-		return places.size === 1 ? group[0] : { ...generalize(group[0]), where: [...places].join(', ') };
+		const locations = new Set(group.map(({ where }) => where));
+		return locations.size === 1 ? group[0] : { ...generalize(group[0]), where: [...locations].join(', ') };
 	});
 	return merged(merged(problems, (problem) => problem), (problem) => withHostPlaceholders(problem, hosts));
 };
@@ -30778,7 +30801,7 @@ const allFields = (outcome) => ({
 	defragmented: outcome.defragmented ?? null,
 	phases: outcome.phases ?? null,
 	verdict: outcome.verdict ? { ...outcome.verdict, problems: (0,_health_verdict_js__WEBPACK_IMPORTED_MODULE_10__/* .problemTexts */ .iy)(outcome.verdict.problems) } : null,
-	...(outcome.readings && { status: (0,_status_table_js__WEBPACK_IMPORTED_MODULE_7__/* .statusAtAGlance */ .t_)(outcome) }),
+	...(outcome.readings && { status: (0,_status_table_js__WEBPACK_IMPORTED_MODULE_7__/* .statusOfOutcome */ .IW)(outcome) }),
 	...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
 	plan: outcome.plan ? planDocument(outcome.plan) : null,
 	planDigest: outcome.planDigest ?? null,
@@ -30812,7 +30835,7 @@ __webpack_require__.d(__webpack_exports__, {
   rt: function() { return /* binding */ overviewLines; },
   WV: function() { return /* binding */ planDetailLines; },
   HN: function() { return /* binding */ planLines; },
-  WI: function() { return /* binding */ snapshotPlace; },
+  iZ: function() { return /* binding */ snapshotLocation; },
   rz: function() { return /* binding */ verdictLines; }
 });
 
@@ -30874,17 +30897,17 @@ const MINOR_CHANGES = [
 ];
 const describeChangesMade = (outcome) => {
 	const stages = appliedStages(outcome);
-	const phrased = (phrases) => phrases.flatMap(([kinds, text]) => {
+	const describeMatching = (phrases) => phrases.flatMap(([kinds, text]) => {
 		const { size } = new Set((0,stage/* membersIn */.Jp)(stages, ...kinds));
 		return size === 0 ? [] : text((0,src_text/* count */.U9)(size, 'member'));
 	});
 	const main = [
 		...creationClauses(outcome),
 		...rollingChangeClauses(outcome, stages),
-		...phrased(MAIN_CHANGES),
+		...describeMatching(MAIN_CHANGES),
 		...accessChangeClauses(stages),
 	];
-	return (main.length > 0 ? main : phrased(MINOR_CHANGES)).join(', ') || 'applied the plan';
+	return (main.length > 0 ? main : describeMatching(MINOR_CHANGES)).join(', ') || 'applied the plan';
 };
 const creationClauses = (outcome) => {
 	if (!hasCreatedCluster(outcome) || outcome.verdict === undefined)
@@ -30905,7 +30928,7 @@ const rollingChangeClauses = (outcome, stages) => {
 		const done = roll?.rolled.length ?? 0;
 		return done === 0 ? [] : [`${operation}ed ${(0,src_text/* count */.U9)(done, operation === 'reboot' ? 'host' : 'member')}`];
 	}
-	// Earlier steps of a stage restart all members, but only the limited one reaches the requested version.
+	// With `stop-after`, earlier steps restart all members, but only the last reaches the requested version.
 	const staged = plan?.kind === 'ready' ? (0,plan_plan/* stepsIn */.FZ)(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined;
 	const items = (staged?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []));
 	if (items.length === 0)
@@ -30935,8 +30958,8 @@ var diagnosis = __webpack_require__(12471);
 var overview = __webpack_require__(24707);
 // EXTERNAL MODULE: ./src/report/snapshots.ts
 var snapshots = __webpack_require__(59171);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var steps = __webpack_require__(70021);
+// EXTERNAL MODULE: ./src/report/plan-steps.ts
+var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/report/lines.ts
 
 
@@ -30956,21 +30979,21 @@ const planLines = (plan, gates) => plan.kind === 'blocked'
 	: [plan.summary, ...overviewLines(plan, gates), ...planDetailLines(plan)];
 const blockedPlanLines = (plan) => [
 	plan.summary,
-	...(0,steps/* obstaclesOf */._M)(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
+	...(0,plan_steps/* obstaclesOf */._M)(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ];
 const overviewLines = (plan, gates) => [
-	...(0,overview/* planOverview */.TP)(plan, gates).map(answerLine),
+	...(0,overview/* planOverview */.TP)(plan, gates).map(overviewLine),
 	...(0,overview/* effectsOnClients */.u8)(plan).map((effect) => `  clients will notice: ${effect}`),
 ];
-const answerLine = ({ about, text }) => `  ${about}: ${text}`;
+const overviewLine = ({ about, text }) => `  ${about}: ${text}`;
 const planDetailLines = (plan) => plan.steps === undefined
 	? (0,overview/* stepsToShow */.uu)(plan).flatMap(stepLines)
 	: (0,overview/* stepsToShow */.uu)(plan).flatMap((step, index) => [
 		`  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
-		...[...(0,steps/* describeImpact */.an)(step).map(answerLine), ...stepLines(step)].map((line) => `   ${line}`),
+		...[...(0,plan_steps/* describeImpact */.an)(step).map(overviewLine), ...stepLines(step)].map((line) => `   ${line}`),
 	]);
 const stageLinesForLog = ({ stages }) => {
-	const { changes, housekeeping } = (0,steps/* foldHousekeeping */.Fk)((0,steps/* stageLines */.io)(stages));
+	const { changes, housekeeping } = (0,plan_steps/* foldHousekeeping */.Fk)((0,plan_steps/* stageLines */.io)(stages));
 	return [
 		...changes.map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
 		...(0,findings/* when */.z)(housekeeping.length > 0, `  housekeeping: ${housekeeping.map(({ title }) => title).join('; ')}`),
@@ -30978,8 +31001,8 @@ const stageLinesForLog = ({ stages }) => {
 };
 const stepLines = (plan) => [
 	...stageLinesForLog(plan),
-	...(0,steps/* mergeSentences */.r2)(plan.notes ?? []).map((note) => `  note: ${note}`),
-	...(0,steps/* mergeFileChanges */.W3)(plan.files ?? [], (0,steps/* allMemberNames */.et)(plan.stages)).flatMap(({ title, diff }) => [
+	...(0,plan_steps/* mergeSentences */.r2)(plan.notes ?? []).map((note) => `  note: ${note}`),
+	...(0,plan_steps/* mergeFileChanges */.W3)(plan.files ?? [], (0,plan_steps/* allMemberNames */.et)(plan.stages)).flatMap(({ title, diff }) => [
 		`  ${title}`,
 		...diff.map((line) => `    ${line}`),
 	]),
@@ -31058,15 +31081,15 @@ const destroyedLine = ({ destroy, changed, oldData = [] }) => destroy && changed
 	: 'there is nothing to destroy, nothing was changed';
 const snapshotLine = ({ snapshot }) => snapshot === undefined
 	? 'no snapshot was taken'
-	: `saved a snapshot of revision ${snapshot.revision} on ${snapshotPlace(snapshot)}`;
-const snapshotPlace = ({ member, path, copy }) => path === '' ? `this machine, from ${member}: ${copy}` : `${member}: ${path}`;
+	: `saved a snapshot of revision ${snapshot.revision} on ${snapshotLocation(snapshot)}`;
+const snapshotLocation = ({ member, path, copy }) => path === '' ? `this machine, from ${member}: ${copy}` : `${member}: ${path}`;
 const healthLine = ({ healthy, verdict }) => {
 	if (verdict === undefined)
 		return 'the health of the cluster is unknown';
-	const well = verdict.endpoints.filter((endpoint) => endpoint.healthy).length;
-	const agreed = healthy || well < verdict.endpoints.length ? '' : ', but the cluster is not healthy';
-	const gaps = healthy && verdict.unchecked ? `, ${(0,src_text/* count */.U9)(verdict.unchecked.length, 'check')} skipped` : '';
-	return `${well} of ${verdict.endpoints.length} endpoints healthy${agreed}${gaps}`;
+	const healthyCount = verdict.endpoints.filter((endpoint) => endpoint.healthy).length;
+	const clusterClause = healthy || healthyCount < verdict.endpoints.length ? '' : ', but the cluster is not healthy';
+	const skipped = healthy && verdict.unchecked ? `, ${(0,src_text/* count */.U9)(verdict.unchecked.length, 'check')} skipped` : '';
+	return `${healthyCount} of ${verdict.endpoints.length} endpoints healthy${clusterClause}${skipped}`;
 };
 const commitLatencyLines = (latencies) => latencies.map(({ endpoint, p50, p99, max, isUpperBound }) => `${endpoint} commits in ${isUpperBound ? 'at most ' : ''}${p50.toFixed(1)} ms (p50), ${p99.toFixed(1)} ms (p99), ${max.toFixed(1)} ms (slowest)`);
 
@@ -31257,7 +31280,7 @@ const MEMBER_GAUGES = [
 	],
 ];
 const renderMetrics = (outcome) => {
-	if (!(0,operations/* judgesHealth */.PU)(outcome.operation))
+	if (!(0,operations/* checksHealth */.K3)(outcome.operation))
 		return '';
 	const cluster = outcome.clusterName ?? UNNAMED_CLUSTER;
 	const members = memberSamples(outcome);
@@ -31360,7 +31383,7 @@ const OUTPUT_NAMES = (/* unused pure expression or super */ null && ([
 ]));
 const renderOutputs = (outcome) => ({
 	// Plans and backups run no health check.
-	healthy: (0,operations/* judgesHealth */.PU)(outcome.operation) ? String(outcome.healthy) : '',
+	healthy: (0,operations/* checksHealth */.K3)(outcome.operation) ? String(outcome.healthy) : '',
 	latencies: JSON.stringify(Object.fromEntries(latencyEntries(outcome))),
 	'max-latency-ms': maxLatencyText(outcome),
 	'commit-latencies': JSON.stringify(Object.fromEntries(outcome.commitLatencies.map(({ endpoint, p50, p99, max, isUpperBound }) => [
@@ -31473,7 +31496,7 @@ const endpointFields = (health) => ({
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(48992);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(56622);
-/* harmony import */ var _steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70021);
+/* harmony import */ var _plan_steps_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(20973);
 
 
 
@@ -31485,15 +31508,15 @@ const endpointFields = (health) => ({
 
 
 const planOverview = (plan, gates) => [
-	...versions(plan),
+	...versionItems(plan),
 	...unfinishedTurns(plan),
 	...stagedRollout(plan),
-	...answer('Cannot be undone', irreversibleChanges(plan)),
-	...(plan.steps === undefined ? (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .describeImpact */ .an)(plan) : impactOfAllSteps(plan)),
-	...(gates === undefined ? [] : [...gatesInForce(plan, gates), ...answer('On failure', onFailure(plan))]),
-	...answer('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
+	...overviewItem('Cannot be undone', irreversibleChanges(plan)),
+	...(plan.steps === undefined ? (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .describeImpact */ .an)(plan) : impactOfAllSteps(plan)),
+	...(gates === undefined ? [] : [...gateItems(plan, gates), ...overviewItem('On failure', onFailure(plan))]),
+	...overviewItem('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
 ];
-const effectsOnClients = (plan) => (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .mergeSentences */ .r2)([
+const effectsOnClients = (plan) => (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .mergeSentences */ .r2)([
 	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'), 'each restart closes the connections to that member'),
 	...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, 'roll', 'relocate', 'restart', 'reboot', 'defragment', 'remove') &&
 		(0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).some(({ quorum }) => quorum !== undefined && quorum.voters > 1), 'a leadership transfer can make writes in progress fail or time out, so clients must retry'),
@@ -31509,9 +31532,9 @@ const stepsToShow = (plan) => (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .s
 	];
 	return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes((0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4)(note))) };
 });
-const answer = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
+const overviewItem = (about, clauses) => clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }];
 const hasStage = (plan, ...kinds) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), ...kinds).length > 0;
-const versions = (plan) => {
+const versionItems = (plan) => {
 	const upgrades = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ upgrade }) => upgrade ?? []);
 	const [first] = upgrades;
 	if (first === undefined)
@@ -31528,7 +31551,7 @@ const versions = (plan) => {
 		}),
 	];
 };
-const unfinishedTurns = ({ stages }) => answer('Unfinished from an earlier run', stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])));
+const unfinishedTurns = ({ stages }) => overviewItem('Unfinished from an earlier run', stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])));
 const stagedRollout = (plan) => {
 	const { remaining = [] } = plan;
 	const { upgrade } = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).find(({ rollout }) => rollout !== undefined) ?? {};
@@ -31539,7 +31562,7 @@ const stagedRollout = (plan) => {
 	];
 };
 const irreversibleChanges = (plan) => {
-	const lines = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ stages }) => (0,_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .stageLines */ .io)(stages));
+	const lines = (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan).flatMap(({ stages }) => (0,_plan_steps_js__WEBPACK_IMPORTED_MODULE_3__/* .stageLines */ .io)(stages));
 	const deletions = lines.filter(({ weight }) => weight === 'deletion').length;
 	return [
 		...(0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).map(_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .describeCompletedUpgrade */ .Ft),
@@ -31552,13 +31575,13 @@ const impactOfAllSteps = (plan) => {
 	const restarts = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_9__/* .groupBy */ .$)((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .allStages */ .Dk)(plan), 'relocate', 'roll'), (name) => name).map((turns) => turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`);
 	return [
 		{ about: `Restarts in all ${steps.length} steps`, text: restarts.join(', ') || 'none' },
-		...answer('Quorum', steps.flatMap(({ quorum }) => quorum?.note ?? [])),
+		...overviewItem('Quorum', steps.flatMap(({ quorum }) => quorum?.note ?? [])),
 	];
 };
-const SOAKED = ['roll', 'restart', 'reboot', 'defragment', 'join'];
+const WITH_SOAK = ['roll', 'restart', 'reboot', 'defragment', 'join'];
 const RENEWALS = ['certificates', 'late-certificates'];
-const HOOKED = [...SOAKED, 'relocate', 'remove', 'restore-stop', 'finish-turns'];
-const gatesInForce = (plan, { roll, health }) => {
+const WITH_HOOKS = [...WITH_SOAK, 'relocate', 'remove', 'restore-stop', 'finish-turns'];
+const gateItems = (plan, { roll, health }) => {
 	const { soakMs, maxWriteGapMs } = roll;
 	const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`;
 	const limit = maxWriteGapMs === undefined
@@ -31569,15 +31592,15 @@ const gatesInForce = (plan, { roll, health }) => {
 		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(roll.afterMember !== '', 'after-member'),
 	];
 	const clauses = [
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...SOAKED, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`),
-		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...HOOKED), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_SOAK, ...RENEWALS), `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`),
+		...(0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
 	];
 	// The job that applies the plan may have other values.
-	return answer('Gates (not in the digest)', clauses);
+	return overviewItem('Gates (not in the digest)', clauses);
 };
 const formatLimit = (ms) => (0,_time_format_js__WEBPACK_IMPORTED_MODULE_2__/* .formatDuration */ .a3)(ms).replace('.0 s', ' s').replace('min 0 s', 'min');
 const onFailure = (plan) => {
-	if (!hasStage(plan, ...SOAKED, ...RENEWALS, 'relocate', 'remove'))
+	if (!hasStage(plan, ...WITH_SOAK, ...RENEWALS, 'relocate', 'remove'))
 		return [];
 	const minors = (0,_plan_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_1__/* .completedUpgrades */ .df)((0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_0__/* .stepsIn */ .FZ)(plan)).flatMap(({ to, removed }) => (0,_plan_findings_js__WEBPACK_IMPORTED_MODULE_4__/* .when */ .z)(removed.length === 0, (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_7__/* .minorOf */ .Hs)(to)));
 	const exception = minors.length === 0 ? '' : `, except the last one to reach ${minors.join(' or ')} once it has served`;
@@ -31631,6 +31654,151 @@ const PHASE_DESCRIPTIONS = {
 	'whole cluster': 'waiting until the whole cluster is healthy',
 };
 const describePhase = ({ member, phase }) => `${member === '' ? '' : `${member}: `}${PHASE_DESCRIPTIONS[phase]}`;
+
+
+/***/ }),
+
+/***/ 20973:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   Fk: function() { return /* binding */ foldHousekeeping; },
+/* harmony export */   W3: function() { return /* binding */ mergeFileChanges; },
+/* harmony export */   _M: function() { return /* binding */ obstaclesOf; },
+/* harmony export */   an: function() { return /* binding */ describeImpact; },
+/* harmony export */   et: function() { return /* binding */ allMemberNames; },
+/* harmony export */   io: function() { return /* binding */ stageLines; },
+/* harmony export */   jw: function() { return /* binding */ mergeMessages; },
+/* harmony export */   r2: function() { return /* binding */ mergeSentences; }
+/* harmony export */ });
+/* unused harmony export nameMembers */
+/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
+/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
+/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
+/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
+/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
+/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
+/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87452);
+
+
+
+
+
+
+
+const mergeMessages = (messages) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(messages.map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .partsOf */ .CI), ({ subject, text }) => `${subject === undefined} ${text}`).map((group) => {
+	const [subjects, { text }] = [new Set(group.flatMap(({ subject }) => subject ?? [])), group[0]];
+	return subjects.size === 0 ? text : (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)([...subjects].join(', '), text);
+});
+const mergeSentences = (messages) => mergeMessages(messages).map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4);
+const nameMembers = (members, allMembers, noun) => members.length > 1 && members.length === allMembers.length
+	? `all ${members.length} ${noun}s`
+	: members.join(', ');
+const stageLines = (stages) => {
+	const allMembers = allMemberNames(stages);
+	return stages.flatMap((stage) => linesOfStage(stage, allMembers));
+};
+const foldHousekeeping = (lines) => {
+	const housekeeping = lines.filter(({ weight }) => weight === 'housekeeping');
+	return housekeeping.length < 2 || housekeeping.length === lines.length
+		? { changes: lines, housekeeping: [] }
+		: { changes: lines.filter((line) => !housekeeping.includes(line)), housekeeping };
+};
+const allMemberNames = (stages) => [
+	...new Set((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(stages, 'guard', 'verify')),
+];
+const linesOfStage = ({ kind, items }, allMembers) => {
+	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].words;
+	const described = items.map((item) => ({
+		member: item.member,
+		action: typeof action === 'string' ? action : action(item),
+		detail: detail ? ` (${detail(item)})` : '',
+		reason: reason ?? item.reason,
+		weight: weightOf(rest, item),
+	}));
+	const lines = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(described, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
+		const [{ action, detail, reason, weight }] = group;
+		const members = group.map(({ member }) => member);
+		const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`;
+		const pace = oneAtATime && members.length > 1 ? ', one at a time' : '';
+		return { mark, title: `${action}${who}${pace}${detail}`, reason, weight };
+	});
+	const deleted = items.flatMap((item) => (deletions?.(item) ?? []).map(({ path, reason }) => ({
+		mark: '-',
+		title: `delete ${path} on ${item.member}`,
+		reason,
+		weight: 'deletion',
+	})));
+	return [...lines, ...deleted];
+};
+const weightOf = ({ housekeeping, irreversible }, item) => {
+	if (housekeeping)
+		return 'housekeeping';
+	return (typeof irreversible === 'function' ? irreversible(item) : irreversible) ? 'irreversible' : undefined;
+};
+const mergeFileChanges = (files, allMembers) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(files.flatMap(withSomethingToShow), ({ path, diff }) => JSON.stringify([path, diff.map(withoutContext)])).map((group) => {
+	const [{ path, diff }] = group;
+	const members = group.map(({ member }) => member);
+	const lines = diff.map((line, at) => (group.every((one) => one.diff[at] === line) ? line : LEFT_OUT));
+	return {
+		title: `${path} of ${nameMembers(members, allMembers, 'member')}`,
+		diff: lines.filter((line, at) => line !== LEFT_OUT || lines[at - 1] !== LEFT_OUT),
+	};
+});
+const LEFT_OUT = '...';
+const withSomethingToShow = (file) => {
+	if (file.diff.length > 0)
+		return [file];
+	const diff = ['(it is written; its lines are not shown, because they may hold passwords)'];
+	return file.before === file.after ? [] : [{ ...file, diff }];
+};
+const withoutContext = (line) => (line.startsWith(' ') ? ' ' : line);
+const obstaclesOf = ({ differences, findings }) => {
+	const all = [
+		...differences.map(({ member, aspect, detail }) => ({
+			who: member,
+			problem: `${(0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__/* .aspectTitle */ .xG)(aspect)}: ${detail}`,
+			next: '',
+		})),
+		...findings.map(({ about, problem, next }) => ({ who: (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .subjectName */ .wn)(about), problem, next })),
+	];
+	return (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(all, ({ problem, next }) => JSON.stringify([problem, next])).map((group) => ({
+		...group[0],
+		who: [...new Set(group.map(({ who }) => who))].join(', '),
+	}));
+};
+const describeImpact = (plan) => {
+	if ((0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .planKind */ .yM)(plan) !== 'change')
+		return [];
+	if ((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(plan.stages, 'shut-down').length > 0)
+		return [{ about: 'Stops', text: 'all members, permanently' }];
+	const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll'), ...itemsOf(plan, 'restart')];
+	const rebooted = itemsOf(plan, 'reboot');
+	const defragmented = itemsOf(plan, 'defragment');
+	const quorum = plan.quorum === undefined ? [] : [{ about: 'Quorum', text: plan.quorum.note }];
+	if (rebooted.length > 0)
+		return [{ about: 'Reboots', text: describeOrder(rebooted) }, ...quorum];
+	return [
+		{
+			about: 'Restarts',
+			text: (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(plan.stages, 'restore-stop').length > 0
+				? 'all members, at the same time'
+				: restarted.length === 0
+					? 'none'
+					: describeOrder(restarted),
+		},
+		...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', text: describeOrder(defragmented) }]),
+		...quorum,
+	];
+};
+const itemsOf = ({ stages }, kind) => stages.filter((stage) => stage.kind === kind).flatMap(({ items }) => items);
+const ORDER_NOTES = {
+	first: ' (first, because it is down)',
+	last: ' (last, because it is the leader)',
+};
+const describeOrder = (items) => items
+	.map(({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : ORDER_NOTES[turn]}`)
+	.join(', then ');
 
 
 /***/ }),
@@ -31905,7 +32073,7 @@ const isObjectOrArray = (value) => typeof value === 'object' && value !== null;
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   P: function() { return /* binding */ recordedJson; },
-/* harmony export */   x: function() { return /* binding */ factsOf; }
+/* harmony export */   U: function() { return /* binding */ parseRecorded; }
 /* harmony export */ });
 /* harmony import */ var _publish_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(59834);
 
@@ -31914,13 +32082,13 @@ const recordedJson = (facts) => {
 	const shown = (0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .published */ .H3)('Recorded', facts);
 	return { ...shown, replayData: { version: REPLAY_DATA_VERSION, ...missingFrom(shown, facts) } };
 };
-const factsOf = ({ replayData, ...shown }) => {
+const parseRecorded = ({ replayData, ...shown }) => {
 	if (!replayData)
 		return withPodsMarked(shown);
 	const { version, ...internal } = replayData;
 	if (version !== REPLAY_DATA_VERSION)
 		throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`);
-	return merged(shown, internal);
+	return mergeMissing(shown, internal);
 };
 const withPodsMarked = (facts) => {
 	const hosts = facts.observed.hosts.map((host) => /^the (?:static pod |container kubepods)/.test(host.runBy ?? '') ? { ...host, isPod: true } : host);
@@ -31934,12 +32102,12 @@ const missingFrom = (part, whole) => {
 		.filter(([, value]) => value !== undefined);
 	return missing.length > 0 ? Object.fromEntries(missing) : undefined;
 };
-const merged = (part, missing) => {
+const mergeMissing = (part, missing) => {
 	if (!(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(part) || !(0,_publish_js__WEBPACK_IMPORTED_MODULE_0__/* .isObjectOrArray */ .Ev)(missing))
 		return part;
 	if (Array.isArray(part))
-		return part.map((item, index) => merged(item, missing[index]));
-	const known = Object.entries(part).map(([name, value]) => [name, merged(value, missing[name])]);
+		return part.map((item, index) => mergeMissing(item, missing[index]));
+	const known = Object.entries(part).map(([name, value]) => [name, mergeMissing(value, missing[name])]);
 	return { ...missing, ...Object.fromEntries(known) };
 };
 
@@ -32193,8 +32361,8 @@ const restoreSection = ({ restored, startedAt }) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Cd: function() { return /* binding */ statusLines; },
-/* harmony export */   t_: function() { return /* binding */ statusAtAGlance; },
-/* harmony export */   wW: function() { return /* binding */ labelled; }
+/* harmony export */   IW: function() { return /* binding */ statusOfOutcome; },
+/* harmony export */   tu: function() { return /* binding */ labelledLines; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(49024);
@@ -32212,19 +32380,19 @@ const restoreSection = ({ restored, startedAt }) => {
 
 
 
-const statusAtAGlance = ({ verdict, readings }) => verdict && readings && (0,_health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterStatus */ .r)(verdict, readings);
+const statusOfOutcome = ({ verdict, readings }) => verdict && readings && (0,_health_status_js__WEBPACK_IMPORTED_MODULE_3__/* .clusterStatus */ .r)(verdict, readings);
 const statusLines = (outcome) => {
-	const status = statusAtAGlance(outcome);
+	const status = statusOfOutcome(outcome);
 	if (status === undefined)
 		return [];
-	// `health` has logged these with its verdict.
+	// `health` has already logged these with its verdict.
 	const { notes = [], unchecked = [] } = (outcome.operation === 'status' && outcome.verdict) || {};
 	return [
 		[],
 		...memberLines(status.members),
 		[],
-		...labelled('Cluster ID', status.clusterId === null ? UNKNOWN : { text: status.clusterId }),
-		...labelled('Newest snapshot', snapshotCell(status, outcome.startedAt)),
+		...labelledLines('Cluster ID', status.clusterId === null ? UNKNOWN : { text: status.clusterId }),
+		...labelledLines('Newest snapshot', snapshotCell(status, outcome.startedAt)),
 		...footnotes('Unknown (?)', reasonsForUnknowns(status)),
 		...footnotes('Upper bound (<)', (0,_health_latency_js__WEBPACK_IMPORTED_MODULE_2__/* .upperBoundNotes */ .sA)(outcome.verdict?.endpoints ?? [])),
 		...footnotes('Note', notes),
@@ -32233,7 +32401,7 @@ const statusLines = (outcome) => {
 	];
 };
 const UNKNOWN = { text: '?', tone: 'faint' };
-const NOTHING = { text: '-', tone: 'faint' };
+const NOT_APPLICABLE = { text: '-', tone: 'faint' };
 const HEALTH_CELLS = {
 	ok: { text: 'ok', tone: 'good' },
 	learner: { text: 'joining', tone: 'warning' },
@@ -32241,15 +32409,17 @@ const HEALTH_CELLS = {
 	failing: { text: 'failing', tone: 'bad' },
 	down: { text: 'down', tone: 'bad' },
 };
-const untold = ({ health }) => (health === 'down' ? NOTHING : UNKNOWN);
+const missingValueCell = ({ health }) => health === 'down' ? NOT_APPLICABLE : UNKNOWN;
 const COLUMNS = [
 	{ title: 'MEMBER', cell: ({ name }) => ({ text: name }) },
 	{ title: 'HEALTH', cell: ({ health }) => (health === null ? UNKNOWN : HEALTH_CELLS[health]) },
 	{
 		title: 'ROLE',
-		cell: (one) => one.role === null ? untold(one) : { text: one.role, ...(one.role === 'leader' && { tone: 'strong' }) },
+		cell: (one) => one.role === null
+			? missingValueCell(one)
+			: { text: one.role, ...(one.role === 'leader' && { tone: 'strong' }) },
 	},
-	{ title: 'VERSION', cell: (one) => (one.version === null ? untold(one) : { text: one.version }) },
+	{ title: 'VERSION', cell: (one) => (one.version === null ? missingValueCell(one) : { text: one.version }) },
 	{ title: 'SIZE / QUOTA', isNumber: true, cell: (one) => sizeCell(one) },
 	{ title: 'LATENCY', isNumber: true, cell: (one) => latencyCell(one) },
 	{ title: 'CERT', isNumber: true, cell: (one) => certificateCell(one) },
@@ -32257,13 +32427,13 @@ const COLUMNS = [
 const sizeCell = (member) => {
 	const { dbSize, quota } = member;
 	if (dbSize === null)
-		return untold(member);
+		return missingValueCell(member);
 	const text = `${(0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(dbSize)} / ${quota === null ? '?' : quota === 0 ? 'none' : (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .shortSize */ .Q$)(quota)}`;
 	return quota && (0,_cluster_sizes_js__WEBPACK_IMPORTED_MODULE_1__/* .isNearQuota */ .Bw)(dbSize, quota) ? { text, tone: dbSize < quota ? 'warning' : 'bad' } : { text };
 };
 const latencyCell = ({ latencyMs: ms, isLatencyUpperBound, health }) => {
 	if (ms === null)
-		return health === null || health === 'ok' ? UNKNOWN : NOTHING;
+		return health === null || health === 'ok' ? UNKNOWN : NOT_APPLICABLE;
 	const text = ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms`;
 	return { text: isLatencyUpperBound ? `<${text}` : text };
 };
@@ -32294,7 +32464,7 @@ const memberLines = (members) => {
 	});
 };
 const LABEL_WIDTH = 'Newest snapshot  '.length;
-const labelled = (label, { text, ...style }) => {
+const labelledLines = (label, { text, ...style }) => {
 	const lines = [];
 	for (const word of (0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .unbreakableUnits */ .cb)(text)) {
 		const last = lines.at(-1);
@@ -32310,7 +32480,7 @@ const labelled = (label, { text, ...style }) => {
 		{ text: line, ...style },
 	]);
 };
-const footnotes = (label, texts) => texts.flatMap((text, at) => labelled(at === 0 ? label : '', { text, tone: 'faint' }));
+const footnotes = (label, texts) => texts.flatMap((text, at) => labelledLines(at === 0 ? label : '', { text, tone: 'faint' }));
 const snapshotCell = ({ snapshots, clusterId }, now) => {
 	if (snapshots === null || snapshots.hostsRead === 0)
 		return UNKNOWN;
@@ -32323,169 +32493,24 @@ const snapshotCell = ({ snapshots, clusterId }, now) => {
 	return { text: `${age} old (${newest.time}), on ${newest.member}${whose}${unread}` };
 };
 const reasonsForUnknowns = ({ from, members, snapshots, clusterId }) => {
-	const about = (isMeant, sentence) => {
-		const names = members.filter(isMeant).map(({ name }) => name);
+	const explain = (matches, sentence) => {
+		const names = members.filter(matches).map(({ name }) => name);
 		if (names.length === 0)
 			return [];
 		return [sentence(names.length === members.length ? 'the members' : names.join(', '))];
 	};
 	return [
-		...about(({ health }) => health === null, (names) => `This run could not query ${names}.`),
-		...about(({ health, version }) => health !== null && health !== 'down' && version === null, (names) => `etcd did not report the status of ${names}.`),
-		...about(({ dbSize, quota }) => dbSize !== null && quota === null, (names) => `The quota of ${names} could not be read: etcd reports it since 3.6.`),
-		...about(({ health, latencyMs }) => health === 'ok' && latencyMs === null, (names) => `No read through ${names} was timed.`),
-		...about((one) => one.health !== null && one.hasCertificate === true && one.certificateDaysLeft === null, (names) => `The certificate of ${names} could not be read.`),
+		...explain(({ health }) => health === null, (names) => `This run could not query ${names}.`),
+		...explain(({ health, version }) => health !== null && health !== 'down' && version === null, (names) => `etcd did not report the status of ${names}.`),
+		...explain(({ dbSize, quota }) => dbSize !== null && quota === null, (names) => `The quota of ${names} could not be read: etcd reports it since 3.6.`),
+		...explain(({ health, latencyMs }) => health === 'ok' && latencyMs === null, (names) => `No read through ${names} was timed.`),
+		...explain((one) => one.health !== null && one.hasCertificate === true && one.certificateDaysLeft === null, (names) => `The certificate of ${names} could not be read.`),
 		...(from === 'metrics' ? ["Certificates, snapshots and the cluster's ID need root."] : []),
 		...(from !== 'metrics' && clusterId === null ? ['The members reported no cluster ID, or several.'] : []),
 		...(from === 'endpoints' ? ['Snapshots are on the hosts, which endpoints do not reach.'] : []),
 		...(snapshots?.hostsRead === 0 ? [`No host listed its snapshots in ${snapshots.dir}.`] : []),
 	];
 };
-
-
-/***/ }),
-
-/***/ 70021:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Fk: function() { return /* binding */ foldHousekeeping; },
-/* harmony export */   W3: function() { return /* binding */ mergeFileChanges; },
-/* harmony export */   _M: function() { return /* binding */ obstaclesOf; },
-/* harmony export */   an: function() { return /* binding */ describeImpact; },
-/* harmony export */   et: function() { return /* binding */ allMemberNames; },
-/* harmony export */   io: function() { return /* binding */ stageLines; },
-/* harmony export */   jw: function() { return /* binding */ mergeMessages; },
-/* harmony export */   r2: function() { return /* binding */ mergeSentences; }
-/* harmony export */ });
-/* unused harmony export nameMembers */
-/* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(47891);
-/* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(9568);
-/* harmony import */ var _plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81199);
-/* harmony import */ var _plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(93095);
-/* harmony import */ var _plan_plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
-/* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(74445);
-/* harmony import */ var _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(87452);
-
-
-
-
-
-
-
-const mergeMessages = (messages) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(messages.map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .partsOf */ .CI), ({ subject, text }) => `${subject === undefined} ${text}`).map((group) => {
-	const [subjects, { text }] = [new Set(group.flatMap(({ subject }) => subject ?? [])), group[0]];
-	return subjects.size === 0 ? text : (0,_message_js__WEBPACK_IMPORTED_MODULE_5__/* .ofMember */ .mB)([...subjects].join(', '), text);
-});
-const mergeSentences = (messages) => mergeMessages(messages).map(_message_js__WEBPACK_IMPORTED_MODULE_5__/* .renderMessage */ .e4);
-const nameMembers = (members, allMembers, noun) => members.length > 1 && members.length === allMembers.length
-	? `all ${members.length} ${noun}s`
-	: members.join(', ');
-const stageLines = (stages) => {
-	const allMembers = allMemberNames(stages);
-	return stages.flatMap((stage) => linesOfStage(stage, allMembers));
-};
-const foldHousekeeping = (lines) => {
-	const housekeeping = lines.filter(({ weight }) => weight === 'housekeeping');
-	return housekeeping.length < 2 || housekeeping.length === lines.length
-		? { changes: lines, housekeeping: [] }
-		: { changes: lines.filter((line) => !housekeeping.includes(line)), housekeeping };
-};
-const allMemberNames = (stages) => [
-	...new Set((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(stages, 'guard', 'verify')),
-];
-const linesOfStage = ({ kind, items }, allMembers) => {
-	const { mark, action, noun, oneAtATime, detail, reason, deletions, ...words } = _plan_stages_planners_js__WEBPACK_IMPORTED_MODULE_3__/* .STAGES */ .an[kind].words;
-	const worded = items.map((item) => ({
-		member: item.member,
-		action: typeof action === 'string' ? action : action(item),
-		detail: detail ? ` (${detail(item)})` : '',
-		reason: reason ?? item.reason,
-		weight: weightOf(words, item),
-	}));
-	const lines = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(worded, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
-		const [{ action, detail, reason, weight }] = group;
-		const members = group.map(({ member }) => member);
-		const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`;
-		const pace = oneAtATime && members.length > 1 ? ', one at a time' : '';
-		return { mark, title: `${action}${who}${pace}${detail}`, reason, weight };
-	});
-	const deleted = items.flatMap((item) => (deletions?.(item) ?? []).map(({ path, reason }) => ({
-		mark: '-',
-		title: `delete ${path} on ${item.member}`,
-		reason,
-		weight: 'deletion',
-	})));
-	return [...lines, ...deleted];
-};
-const weightOf = ({ housekeeping, irreversible }, item) => {
-	if (housekeeping)
-		return 'housekeeping';
-	return (typeof irreversible === 'function' ? irreversible(item) : irreversible) ? 'irreversible' : undefined;
-};
-const mergeFileChanges = (files, allMembers) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(files.flatMap(withSomethingToShow), ({ path, diff }) => JSON.stringify([path, diff.map(withoutContext)])).map((group) => {
-	const [{ path, diff }] = group;
-	const members = group.map(({ member }) => member);
-	const lines = diff.map((line, at) => (group.every((one) => one.diff[at] === line) ? line : LEFT_OUT));
-	return {
-		title: `${path} of ${nameMembers(members, allMembers, 'member')}`,
-		diff: lines.filter((line, at) => line !== LEFT_OUT || lines[at - 1] !== LEFT_OUT),
-	};
-});
-const LEFT_OUT = '...';
-const withSomethingToShow = (file) => {
-	if (file.diff.length > 0)
-		return [file];
-	const diff = ['(it is written; its lines are not shown, because they may hold passwords)'];
-	return file.before === file.after ? [] : [{ ...file, diff }];
-};
-const withoutContext = (line) => (line.startsWith(' ') ? ' ' : line);
-const obstaclesOf = ({ differences, findings }) => {
-	const all = [
-		...differences.map(({ member, aspect, detail }) => ({
-			who: member,
-			problem: `${(0,_plan_blocked_js__WEBPACK_IMPORTED_MODULE_0__/* .aspectTitle */ .xG)(aspect)}: ${detail}`,
-			next: '',
-		})),
-		...findings.map(({ about, problem, next }) => ({ who: (0,_plan_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .subjectName */ .wn)(about), problem, next })),
-	];
-	return (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_4__/* .groupBy */ .$)(all, ({ problem, next }) => JSON.stringify([problem, next])).map((group) => ({
-		...group[0],
-		who: [...new Set(group.map(({ who }) => who))].join(', '),
-	}));
-};
-const describeImpact = (plan) => {
-	if ((0,_plan_plan_kind_js__WEBPACK_IMPORTED_MODULE_1__/* .planKind */ .yM)(plan) !== 'change')
-		return [];
-	if ((0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(plan.stages, 'shut-down').length > 0)
-		return [{ about: 'Stops', text: 'all members, permanently' }];
-	const restarted = [...itemsOf(plan, 'relocate'), ...itemsOf(plan, 'roll'), ...itemsOf(plan, 'restart')];
-	const rebooted = itemsOf(plan, 'reboot');
-	const defragmented = itemsOf(plan, 'defragment');
-	const quorum = plan.quorum === undefined ? [] : [{ about: 'Quorum', text: plan.quorum.note }];
-	if (rebooted.length > 0)
-		return [{ about: 'Reboots', text: describeOrder(rebooted) }, ...quorum];
-	return [
-		{
-			about: 'Restarts',
-			text: (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_6__/* .membersIn */ .Jp)(plan.stages, 'restore-stop').length > 0
-				? 'all members, at the same time'
-				: restarted.length === 0
-					? 'none'
-					: describeOrder(restarted),
-		},
-		...(defragmented.length === 0 ? [] : [{ about: 'Defragmented', text: describeOrder(defragmented) }]),
-		...quorum,
-	];
-};
-const itemsOf = ({ stages }, kind) => stages.filter((stage) => stage.kind === kind).flatMap(({ items }) => items);
-const TURNS = {
-	first: ' (first, because it is down)',
-	last: ' (last, because it is the leader)',
-};
-const describeOrder = (items) => items
-	.map(({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : TURNS[turn]}`)
-	.join(', then ');
 
 
 /***/ }),
@@ -32519,8 +32544,8 @@ var lines = __webpack_require__(98774);
 var markdown = __webpack_require__(54285);
 // EXTERNAL MODULE: ./src/report/snapshots.ts
 var snapshots = __webpack_require__(59171);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var steps = __webpack_require__(70021);
+// EXTERNAL MODULE: ./src/report/plan-steps.ts
+var plan_steps = __webpack_require__(20973);
 // EXTERNAL MODULE: ./src/cluster/roll/phase.ts
 var phase = __webpack_require__(1963);
 // EXTERNAL MODULE: ./src/health/advice.ts
@@ -32553,14 +32578,14 @@ const CONDITIONS = {
 };
 const checksSection = ({ phases = [], verdict }) => {
 	const failed = phases.filter((span) => !span.ok && span.verdict?.ok === false);
-	const ofMembers = [
+	const memberPieces = [
 		...memberChecksTable(phases),
 		...(failed.length === 0 ? [] : [(0,markdown/* list */.p_)(failed.map(explainFailedCheck))]),
 	];
 	const pieces = [
-		...ofMembers,
+		...memberPieces,
 		...(verdict === undefined ? [] : [verdictChecksTable(verdict)]),
-		...(ofMembers.length === 0 ? [] : [CONDITIONS]),
+		...(memberPieces.length === 0 ? [] : [CONDITIONS]),
 	];
 	return failed.length > 0 || verdict?.healthy === false
 		? [(0,markdown/* block */.om)('### Checks'), ...pieces]
@@ -32667,11 +32692,11 @@ const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }) => {
 	if (verdict !== undefined && verdict.endpoints.length > 0)
 		return verdict.endpoints.map(rowFromVerdict);
 	if (lastSeen !== undefined)
-		return lastSeen.map(rowFromLastView);
+		return lastSeen.map(rowFromLastObservation);
 	return before.map(({ member, version, isLeader }) => ({
 		name: member,
 		version,
-		health: (0,operations/* judgesHealth */.PU)(operation) ? 'not checked at the end' : '',
+		health: (0,operations/* checksHealth */.K3)(operation) ? 'not checked at the end' : '',
 		role: isLeader ? 'leader' : 'follower',
 	}));
 };
@@ -32697,7 +32722,7 @@ const readLatencyCell = (seen) => {
 		return `failed after ${(0,format/* formatDuration */.a3)(latencyMs)}`;
 	return `${(0,latency/* latencyOverhead */.V2)(latencyMethod) ? '\u2264 ' : ''}${latencyMs.toFixed(1)} ms`;
 };
-const rowFromLastView = ({ member, version, isLeader, ready, state }) => ({
+const rowFromLastObservation = ({ member, version, isLeader, ready, state }) => ({
 	name: member,
 	version,
 	health: ready
@@ -32804,7 +32829,7 @@ const planSection = (outcome) => {
 		const heading = (0,findings/* when */.z)(plan.stages.length > 0, (0,markdown/* block */.om)('### Changes'));
 		return [...heading, ...allStepDetails(plan), ...howToApplySection(outcome)];
 	}
-	// After a failure it is not known here how far the steps came, so they are not called changes.
+	// After a failure, it is unknown which steps were applied, so the title does not call them changes.
 	const title = changed && failure === undefined ? 'What changed' : 'Plan';
 	if (plan.stages.length === 0)
 		return [(0,markdown/* block */.om)(`**Plan:** ${(0,markdown/* escapeMarkdown */.FV)(plan.summary)}`)];
@@ -32814,9 +32839,9 @@ const planSection = (outcome) => {
 };
 const planToReview = ({ plan, operation, failure }) => plan?.kind === 'ready' && (0,operations/* isPlanOnly */.Mr)(operation) && failure === undefined ? plan : undefined;
 const refusedPlan = ({ plan, failure, cancelled }) => plan?.kind === 'blocked' && failure !== undefined && cancelled !== true ? plan : undefined;
-const obstacleTable = (plan) => tableIfAny(['Where', 'Problem', 'What to do'], (0,steps/* obstaclesOf */._M)(plan).map(({ who, problem, next }) => [who, problem, next]));
+const obstacleTable = (plan) => tableIfAny(['Where', 'Problem', 'What to do'], (0,plan_steps/* obstaclesOf */._M)(plan).map(({ who, problem, next }) => [who, problem, next]));
 const plan_overview = (plan, gates) => [
-	...answerList((0,overview/* planOverview */.TP)(plan, gates)),
+	...overviewList((0,overview/* planOverview */.TP)(plan, gates)),
 	...titledList('What clients will notice', (0,overview/* effectsOnClients */.u8)(plan)),
 ];
 const allStepDetails = (plan) => (0,overview/* stepsToShow */.uu)(plan).flatMap((step, index) => [
@@ -32824,21 +32849,21 @@ const allStepDetails = (plan) => (0,overview/* stepsToShow */.uu)(plan).flatMap(
 		? []
 		: [
 			(0,markdown/* block */.om)(`#### Step ${index + 1}: ${(0,markdown/* escapeMarkdown */.FV)(step.summary)}`),
-			...answerList((0,steps/* describeImpact */.an)(step)),
+			...overviewList((0,plan_steps/* describeImpact */.an)(step)),
 		]),
 	...stepDetails(step),
 ]);
 const stepDetails = ({ stages, notes = [], files = [] }) => {
-	const { changes, housekeeping } = (0,steps/* foldHousekeeping */.Fk)((0,steps/* stageLines */.io)(stages));
+	const { changes, housekeeping } = (0,plan_steps/* foldHousekeeping */.Fk)((0,plan_steps/* stageLines */.io)(stages));
 	return [
 		...stageTable(changes),
-		...fileDiffs((0,steps/* mergeFileChanges */.W3)(files, (0,steps/* allMemberNames */.et)(stages))),
-		...titledList('Good to know', (0,steps/* mergeSentences */.r2)(notes)),
+		...fileDiffs((0,plan_steps/* mergeFileChanges */.W3)(files, (0,plan_steps/* allMemberNames */.et)(stages))),
+		...titledList('Good to know', (0,plan_steps/* mergeSentences */.r2)(notes)),
 		{ title: `Housekeeping (${(0,src_text/* count */.U9)(housekeeping.length, 'task')})`, pieces: stageTable(housekeeping) },
 	];
 };
 const stageTable = (lines) => tableIfAny(['Change', 'What', 'Why'], lines.map(({ mark, title, reason }) => [mark, title, reason]));
-const answerList = (answers) => (0,findings/* when */.z)(answers.length > 0, (0,markdown/* block */.om)(...answers.map(({ about, text }) => `- **${(0,markdown/* escapeMarkdown */.FV)(about)}:** ${(0,markdown/* escapeMarkdown */.FV)(text)}`)));
+const overviewList = (answers) => (0,findings/* when */.z)(answers.length > 0, (0,markdown/* block */.om)(...answers.map(({ about, text }) => `- **${(0,markdown/* escapeMarkdown */.FV)(about)}:** ${(0,markdown/* escapeMarkdown */.FV)(text)}`)));
 const titledList = (title, items) => items.length === 0 ? [] : [(0,markdown/* block */.om)(`**${title}:**`), (0,markdown/* list */.p_)(items)];
 const fileDiffs = (files) => {
 	const [first] = files;
@@ -32894,7 +32919,7 @@ const CONFIG = [
 	'    altSectionBkgColor: transparent',
 ];
 const timelineSection = ({ operation, changed, timings, phases = [] }) => {
-	if (!changed || !(0,operations/* judgesHealth */.PU)(operation))
+	if (!changed || !(0,operations/* checksHealth */.K3)(operation))
 		return [];
 	const parts = timings.map(({ label, from, ms, ok }) => ({
 		section: 'Run',
@@ -33000,7 +33025,7 @@ const renderSummary = (outcome, maxBytes = MAX_BYTES) => (0,markdown/* layOut */
 	// A plan describes the members itself, as far as they matter to it.
 	...((0,operations/* isPlanOnly */.Mr)(outcome.operation) ? planOverviewSection(outcome) : membersTable(outcome)),
 	...listSection('Problems', furtherProblems(outcome)),
-	...listSection('Warnings', (0,steps/* mergeSentences */.r2)(outcome.warnings)),
+	...listSection('Warnings', (0,plan_steps/* mergeSentences */.r2)(outcome.warnings)),
 	...(0,upgrade_evidence/* evidenceSection */.r)(outcome),
 	...((0,operations/* isPlanOnly */.Mr)(outcome.operation) ? planSection(outcome) : []),
 	...listSection('Not checked', (0,health_verdict/* uncheckedItems */.Xj)(outcome.verdict ?? {})),
@@ -33066,7 +33091,7 @@ const commitLatencySection = ({ commitLatencies }) => {
 		: [(0,markdown/* block */.om)('### Commits, ms'), (0,markdown/* table */.tp)(['Endpoint', 'p50', 'p99', 'Slowest'], rows), ...notes];
 };
 const snapshotSection = ({ snapshot }) => listSection('Snapshot', snapshot && [
-	`On ${(0,lines/* snapshotPlace */.WI)(snapshot)}, revision ${snapshot.revision}, SHA-256 ${snapshot.sha256}`,
+	`On ${(0,lines/* snapshotLocation */.iZ)(snapshot)}, revision ${snapshot.revision}, SHA-256 ${snapshot.sha256}`,
 	...(snapshot.unchecked ?? []).map((clause) => `Not fully checked: ${clause}`),
 ]);
 const expiryFact = (days) => days < 0 ? 'a certificate has expired' : `certificates expire in ${(0,src_text/* count */.U9)(days, 'day')}`;
@@ -33145,9 +33170,9 @@ const downtimeLine = (outcome) => outcome.downtimeMs === undefined
 const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }) => {
 	if (cancelled)
 		return '\ud83d\uded1';
-	if (failure !== undefined || (!healthy && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .judgesHealth */ .PU)(operation)))
+	if (failure !== undefined || (!healthy && (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .checksHealth */ .K3)(operation)))
 		return '\u274c';
-	// A diagnosis passes whatever it finds.
+	// `diagnose` succeeds even if it finds problems.
 	return diagnosis?.findings.length ? '\u26a0\ufe0f' : '\u2705';
 };
 const describeResult = (outcome) => {
@@ -33215,7 +33240,7 @@ const describeSuccess = (outcome) => {
 
 
 
-const wordsFor = (evidence) => evidence.some(({ ofSettings }) => ofSettings)
+const labelsFor = (evidence) => evidence.some(({ ofSettings }) => ofSettings)
 	? { title: 'The rollout so far', done: 'reconfigured', column: 'Reconfigured' }
 	: { title: 'The upgrade so far', done: 'upgraded', column: 'Upgraded' };
 const describeTime = ({ version, history }) => {
@@ -33234,7 +33259,7 @@ const describeMember = (evidence) => ({
 	latency: evidence.latencyMs === undefined ? 'not measured' : `${evidence.latencyMs.toFixed(1)} ms`,
 });
 const evidenceLines = (evidence) => {
-	const { title, done } = wordsFor(evidence);
+	const { title, done } = labelsFor(evidence);
 	return [
 		`${title}:`,
 		...evidence
@@ -33245,8 +33270,8 @@ const evidenceLines = (evidence) => {
 const evidenceSection = ({ upgradeEvidence }) => upgradeEvidence === undefined
 	? []
 	: [
-		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .block */ .om)(`### ${wordsFor(upgradeEvidence).title}`),
-		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .table */ .tp)(['Member', 'Version', wordsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'], upgradeEvidence
+		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .block */ .om)(`### ${labelsFor(upgradeEvidence).title}`),
+		(0,_markdown_js__WEBPACK_IMPORTED_MODULE_2__/* .table */ .tp)(['Member', 'Version', labelsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'], upgradeEvidence
 			.map(describeMember)
 			.map(({ member, version, time, crashes = '', health, latency }) => [
 			member,
@@ -33401,7 +33426,7 @@ const namesakesOn = async (site, clients) => {
 	const allowed = (0,settings/* runningSettings */.t)({ ...facts, ...(config && { config }) })?.value(peer_names/* ALLOWED_CN */.Dz) ?? '';
 	return (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(found ?? facts.pems.certificate)]).map(({ name }) => ({
 		name,
-		isLimited: (0,peer_names/* singlesOut */.Uu)(allowed, name),
+		isLimited: (0,peer_names/* admitsNameExplicitly */.Nd)(allowed, name),
 	}));
 };
 const judgeClientNames = async (desired, sites) => {
@@ -33411,7 +33436,7 @@ const judgeClientNames = async (desired, sites) => {
 	if (refused) {
 		throw new failure/* Failure */.HR({
 			what: 'cannot issue a client certificate',
-			why: `${refused.name} ${peer_names/* PASSES_FOR_MEMBER */.ro}`,
+			why: `${refused.name} ${peer_names/* IMPERSONATES_MEMBER */.Sj}`,
 			state: 'nothing was written',
 			next: 'give the client another name in client-certificates',
 			kinds: ['client-named-like-members'],
@@ -33490,7 +33515,7 @@ const issueClientFiles = async (run, { name, folder, usesPassword }, { memberCas
 /* harmony export */   w3: function() { return /* binding */ readMemberCas; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73285);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(69818);
@@ -33526,7 +33551,7 @@ const clientTls = async ({ inputs, startedAt, keepSecret }, memberCas, sites) =>
 		? undefined
 		: { ca, cert: secrets.clientCert, key: secrets.clientKey };
 };
-const readMemberCas = (sites) => Promise.all(sites.map(async (site) => site.discovery?.pems.ca ?? (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .readPublicFile */ .un)(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout).ca)));
+const readMemberCas = (sites) => Promise.all(sites.map(async (site) => site.discovery?.pems.ca ?? (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .readPublicFile */ .un)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout).ca)));
 const endpointTls = ({ desired, secrets }) => ({
 	ca: (0,_ssh_trust_anchors_js__WEBPACK_IMPORTED_MODULE_4__/* .withTrustAnchors */ .X)(desired.certificates.caPem),
 	cert: secrets.clientCert,
@@ -33546,7 +33571,7 @@ const endpointTls = ({ desired, secrets }) => ({
 /* harmony export */   uJ: function() { return /* binding */ warnOfClientCertificate; }
 /* harmony export */ });
 /* unused harmony export expiryWarning */
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(97621);
 /* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(73285);
 /* harmony import */ var _host_find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
@@ -33559,14 +33584,14 @@ const endpointTls = ({ desired, secrets }) => ({
 const readMemberPems = (sites) => Promise.all(sites.map(async (site) => {
 	if (site.discovery)
 		return currentPems(site, site.discovery);
-	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout);
+	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(site.layout);
 	const [certificate, ca] = await Promise.all([paths.serverCertificate, paths.ca].map((path) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_2__/* .readPublicFile */ .un)(site, path)));
 	return { certificate: certificate ?? '', ca: ca ?? '' };
 }));
 const currentPems = async (site, { pems, layout, toolkit }) => {
 	if (!layout || typeof toolkit === 'string')
 		return pems;
-	const { serverCertificate, peerCertificate } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
+	const { serverCertificate, peerCertificate } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout);
 	const paths = [...new Set([serverCertificate, peerCertificate])].filter((path) => path !== '');
 	if (paths.length === 0)
 		return pems;
@@ -33868,7 +33893,7 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
-/* harmony import */ var _report_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(70021);
+/* harmony import */ var _report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20973);
 /*
  * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
  * no host was changed is verified here, against the record that also sets the output `changed`.
@@ -33891,7 +33916,7 @@ const describeChanges = (stages, undone) => {
 	const settled = (verb, members) => members.length === 0
 		? []
 		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
-	const { changes } = (0,_report_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .foldHousekeeping */ .Fk)((0,_report_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
+	const { changes } = (0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .foldHousekeeping */ .Fk)((0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
 	return [
 		...settled('confirmed', [...new Set(left)].filter((member) => !undone.includes(member))),
 		...settled('rolled back', undone),
@@ -33915,7 +33940,7 @@ const describeChanges = (stages, undone) => {
 /* unused harmony exports wouldDeployStart, hasQuorum */
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(47891);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_exit_reason_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(6193);
 /* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(45084);
@@ -33960,7 +33985,7 @@ const whyServiceIsDown = async (site) => {
 	const why = (0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_9__/* .describeServiceDown */ .VH)(member, serviceName, state);
 	if (['not-found', 'masked'].includes(state.loadState))
 		return { member, site, kind: 'other', why };
-	if (state.startRefused === 'assert' && !(await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .walDirectoryExists */ .K7)(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)))) {
+	if (state.startRefused === 'assert' && !(await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .walDirectoryExists */ .K7)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)))) {
 		return { member, site, kind: 'refused', why: '' };
 	}
 	if ((0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_9__/* .isStoppedCleanly */ .KS)(state))
@@ -34027,7 +34052,7 @@ const memberToShow = (run, member, down) => {
 };
 const withCauses = (run, { why, causes }, down) => {
 	const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site);
-	const lost = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)}`).map(describeRefusedStart);
+	const lost = (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_11__/* .groupBy */ .$)(refused, ({ layout }) => `${layout.serviceName} ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)}`).map(describeRefusedStart);
 	const added = [...down.map((one) => one.why), ...lost].filter((cause) => cause !== '' && why?.includes(cause) !== true);
 	return {
 		why: [why, ...added].filter((clause) => clause !== undefined && clause !== '').join('; ') || undefined,
@@ -34035,7 +34060,7 @@ const withCauses = (run, { why, causes }, down) => {
 		...adviceForDown(run, down),
 	};
 };
-const describeRefusedStart = (sites) => `systemd refuses to start ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(sites[0].layout)} on ${sites.map(({ member }) => member).join(', ')} without ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(sites[0].layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`;
+const describeRefusedStart = (sites) => `systemd refuses to start ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(sites[0].layout)} on ${sites.map(({ member }) => member).join(', ')} without ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(sites[0].layout)}, the member's write-ahead log: ${sites.length === 1 ? 'its disk is' : 'their disks are'} lost, or not mounted`;
 const adviceForDown = ({ inputs, progress: { verdict } }, down) => {
 	if (down.some(({ kind }) => kind === 'refused')) {
 		return {
@@ -34688,7 +34713,7 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 		});
 	}
 	return (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .cannotBeJudged */ .ed)(verdict)
-		? failure.withFacts({ what: _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_JUDGED */ .o6, state: 'it may still serve its own clients' })
+		? failure.withFacts({ what: _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .CANNOT_BE_CHECKED */ .MH, state: 'it may still serve its own clients' })
 		: failure;
 };
 const namedHosts = ({ endpoints }) => endpoints.flatMap(({ name, endpoint }) => {
@@ -35602,7 +35627,7 @@ const isClusterStopped = async ({ inputs: { desired } }, sites) => {
 /* harmony export */ });
 // The bundler puts the planner into files of its own, which a health check does not load. A static import
 // from the code that loads it would undo that.
-const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
+const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 2473));
 
 
 /***/ }),
@@ -35615,7 +35640,7 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ });
 // The bundler puts the executors into files of their own, which neither a health check nor a deploy with
 // nothing to change loads. The deploy loop calls this loader, so it cannot share a file with the loop's own.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22550));
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22550));
 
 
 /***/ }),
@@ -35627,7 +35652,7 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 /* harmony export */   h: function() { return /* binding */ findMembers; }
 /* harmony export */ });
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(50322);
 /* harmony import */ var _etcd_api_replies_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(43941);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(1633);
@@ -35657,9 +35682,9 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 
 
 const filesMissingOnAllHosts = (layout, replies) => _units_js__WEBPACK_IMPORTED_MODULE_14__/* .NEEDED_FILES */ .Ki.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))));
-const findMembers = async (asked, sessions, unitDir = _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC) => {
+const findMembers = async (asked, sessions, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC) => {
 	const { desired: inHosts, givenPlaces: given } = asked.inputs;
-	const { dropIn } = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(inHosts.layout, unitDir);
+	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(inHosts.layout, unitDir);
 	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(inHosts, sessions[index]), ...reply } : []);
 	const units = await unitsIn(inHosts.layout);
 	const desired = (0,_plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withAddressesInForce */ .VH)(inHosts, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .describeOurUnit */ .Aj)(unit)])));
@@ -35684,7 +35709,7 @@ const findMembers = async (asked, sessions, unitDir = _cluster_places_js__WEBPAC
 	// People have copied the files of another tool's cluster to our names, and set the inputs for them.
 	const hasCopies = inUnits === undefined && missing.length === 0;
 	const isSpelledOut = _units_js__WEBPACK_IMPORTED_MODULE_14__/* .NEEDED_FILES */ .Ki.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '');
-	if (hasCopies && isSpelledOut && desired.etcd.peerPort === _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .USUAL_PEER_PORT */ .uQ)
+	if (hasCopies && isSpelledOut && desired.etcd.peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	return run.part('Find the members', () => searchHosts(run, sessions, hasCopies));
 };
@@ -35784,7 +35809,7 @@ const requireMemberList = async (desired, sites) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(1633);
 /* harmony import */ var _host_as_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(2831);
 /* harmony import */ var _host_destroy_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87096);
@@ -35820,7 +35845,7 @@ const searchHost = async (session, member, { withDestroyed = false } = {}) => {
 const withPortsOf = (desired, model) => {
 	const peerPort = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .peerPortOf */ .ri)(model);
 	// The service names the lock. A container's own name changes when it is created again.
-	const serviceName = model.serviceName ?? (peerPort === _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .USUAL_PEER_PORT */ .uQ ? 'etcd' : `etcd-${peerPort}`);
+	const serviceName = model.serviceName ?? (peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll ? 'etcd' : `etcd-${peerPort}`);
 	return {
 		...desired,
 		layout: { ...desired.layout, serviceName },
@@ -35913,7 +35938,7 @@ const makeSite = (session, desired, discovery) => {
 		...(discovery && { discovery }),
 	};
 };
-const takingDetours = (openTcp, detours) => detours ? (address, ...rest) => openTcp((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .throughDetours */ .O4)(detours, address), ...rest) : openTcp;
+const takingDetours = (openTcp, detours) => detours ? (address, ...rest) => openTcp((0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .applyDetours */ .LA)(detours, address), ...rest) : openTcp;
 const NOWHERE = '/dev/null/none';
 const layoutWithoutFiles = (layout, { serviceName, process, dataDir }) => ({
 	...layout,
@@ -35956,19 +35981,19 @@ const locksOf = ({ desired: { layout, ownLayout }, sites }) => sites.flatMap((se
 /* harmony export */   g9: function() { return /* binding */ readUnits; },
 /* harmony export */   jT: function() { return /* binding */ unitQuery; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _host_files_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(73285);
 
 
 const NEEDED_FILES = [
-	{ input: 'bin-dir', key: 'binDir', fileIn: (layout) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcdctl') },
-	{ input: 'ca-dir', key: 'caDir', fileIn: (layout) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate },
+	{ input: 'bin-dir', key: 'binDir', fileIn: (layout) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcdctl') },
+	{ input: 'ca-dir', key: 'caDir', fileIn: (layout) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate },
 ];
-const unitQuery = ({ layout }, unitDir = _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .filesQuery */ .wX)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir), [
+const unitQuery = ({ layout }, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .filesQuery */ .wX)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir), [
 	...NEEDED_FILES.map(({ fileIn }) => fileIn(layout)),
-	(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout, unitDir).dropIn,
+	(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout, unitDir).dropIn,
 ]);
-const readUnits = (sessions, desired, unitDir = _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => Promise.all(sessions.map((session) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFiles */ .wE)(session, unitQuery(desired, unitDir)).catch(() => undefined)));
+const readUnits = (sessions, desired, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC) => Promise.all(sessions.map((session) => (0,_host_files_js__WEBPACK_IMPORTED_MODULE_1__/* .missingFiles */ .wE)(session, unitQuery(desired, unitDir)).catch(() => undefined)));
 
 
 /***/ }),
@@ -36072,7 +36097,7 @@ const requireSafeAccess = (desired, access) => {
 	if (access === undefined)
 		return [];
 	if ('unread' in access) {
-		return (0,plan_findings/* when */.z)((0,users/* hasNamelessClients */.lj)(desired), `could not check whether a certificate without a CN bypasses authentication, because etcd's users cannot be read: ${access.unread}; before you hand the certificate out, run plan with the same client-certificates`);
+		return (0,plan_findings/* when */.z)((0,users/* hasClientsWithoutCn */.AU)(desired), `could not check whether a certificate without a CN bypasses authentication, because etcd's users cannot be read: ${access.unread}; before you hand the certificate out, run plan with the same client-certificates`);
 	}
 	const { findings, warnings } = (0,client_access/* checkClientAccess */.W)(desired, access);
 	const [refusal] = findings;
@@ -36161,7 +36186,7 @@ const withLostQuorumAdvice = async (run, sites, judge) => {
 		// The advice needs the members' data, which is not read at found places.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
-		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(830), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
+		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
 		throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})));
 	}
 };
@@ -36272,8 +36297,8 @@ const reconnectingCollector = (run, first) => {
 
 // EXTERNAL MODULE: ./src/run/health/repair-login.ts
 var repair_login = __webpack_require__(73223);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/health/metrics-port.ts
@@ -36434,7 +36459,7 @@ const requireNoNeedOfRoot = ({ inputs: { desired } }, sites, refusals) => {
 		'expect-cluster-id': health.expectClusterId !== '',
 		'max-snapshot-age': maxSnapshotAgeMs !== undefined,
 	}).flatMap(([input, isSet]) => (isSet ? input : []));
-	const mayBeSecond = etcd.peerPort !== places/* USUAL_PEER_PORT */.uQ || sites.some(({ layout }) => layout.serviceName !== 'etcd');
+	const mayBeSecond = etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll || sites.some(({ layout }) => layout.serviceName !== 'etcd');
 	const obstacles = [
 		...inputs.map((input) => ({
 			why: `the metrics port cannot answer ${input}`,
@@ -36721,7 +36746,7 @@ const targetsOf = ({ members, endpoints }) => endpoints.length > 0
 	: members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl }));
 const outcomeOf = ({ run, startedAt, place, failure, cancelled, warnings, operation, clusterName, }) => ({
 	...(run?.progress ?? NO_RESULTS),
-	operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isOperationWord */ .kI)(operation) ? operation : 'deploy',
+	operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isOperationName */ .F)(operation) ? operation : 'deploy',
 	...(clusterName !== undefined && { clusterName }),
 	targets: run && targetsOf(run.inputs.desired),
 	healthy: failure === undefined && run?.progress.verdict?.healthy === true,
@@ -37183,7 +37208,7 @@ const withReachable = async (run, work, withoutRoot) => {
 		failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]));
 		const hasRoot = opened.sessions.some(isRootSession);
 		const refusals = hasRoot ? opened.sessions.flatMap(({ whyNotRoot }) => whyNotRoot ?? []) : [];
-		const isCheckedAnyway = hasRoot && operations/* OPERATIONS */.xb[operation].judgesHealth;
+		const isCheckedAnyway = hasRoot && operations/* OPERATIONS */.xb[operation].checksHealth;
 		for (const failure of [...opened.failures, ...refusals])
 			run.ci.warning(`${(0,src_failure/* errorSentence */.O8)(failure)}${isCheckedAnyway ? ' Its endpoint is checked from the other hosts.' : ''}`);
 		return opened.sessions;
@@ -42229,4 +42254,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -21,7 +21,7 @@ var source = __webpack_require__(70756);
 // EXTERNAL MODULE: ./src/report/error-layout.ts + 2 modules
 var error_layout = __webpack_require__(96216);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(63161);
+var make_plan = __webpack_require__(79827);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -69,17 +69,17 @@ const comparePlans = (reported, replayed) => {
 				unreported.add(`${path.replace(/\.\d{1,9}/g, '[]')}.${name}`);
 		}
 	};
-	compare(substanceOf({ ...EMPTY_FIELDS, ...reported }), substanceOf({ ...EMPTY_FIELDS, ...replayed }), 'plan');
+	compare(withoutWording({ ...EMPTY_FIELDS, ...reported }), withoutWording({ ...EMPTY_FIELDS, ...replayed }), 'plan');
 	return { differences, unreported: [...unreported] };
 };
-const substanceOf = (value) => {
+const withoutWording = (value) => {
 	if (!(0,publish/* isObjectOrArray */.Ev)(value))
 		return value;
 	if (Array.isArray(value))
-		return value.map(substanceOf);
+		return value.map(withoutWording);
 	return Object.fromEntries(Object.entries(value)
 		.filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
-		.map(([name, inner]) => [name, substanceOf(inner)]));
+		.map(([name, inner]) => [name, withoutWording(inner)]));
 };
 const jsonOrMissing = (value) => (value === undefined ? 'missing' : JSON.stringify(value));
 
@@ -113,37 +113,37 @@ const replay = (text) => {
 	}
 };
 const replanAndCompare = ({ recorded, plan, planDigest: digest }) => {
-	const facts = (0,report_recorded/* factsOf */.x)(recorded);
+	const facts = (0,report_recorded/* parseRecorded */.U)(recorded);
 	const { now, hides } = facts;
-	const [asked, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
-	const made = (0,make_plan/* planRun */.nY)(asked, observed, { now: new Date(now) });
-	// An approved run may have deleted less than it could.
-	const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined;
-	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? made.plan, asked, observed));
-	const again = (0,steps_digest/* planDigest */.Gb)(made.plan, made.target, { asked, hosts: observed.hosts });
+	const [requested, observed] = [(0,record/* recordedInputs */.KQ)(facts), (0,record/* fromRecordedObservation */.B_)(facts.observed)];
+	const replanned = (0,make_plan/* planRun */.nY)(requested, observed, { now: new Date(now) });
+	// With `expect-plan`, the run may have deleted only some of what it could: those that the digest approved.
+	const approved = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined;
+	const shown = (0,plan_plan/* shownPlan */.vJ)((0,host_notices/* withHostNotices */.m)(approved ?? replanned.plan, requested, observed));
+	const newDigest = (0,steps_digest/* planDigest */.Gb)(replanned.plan, replanned.target, { asked: requested, hosts: observed.hosts });
 	const { differences, unreported } = comparePlans(plan, (0,json/* planJson */.iY)(shown));
 	const same = differences.length === 0;
 	return {
 		same,
 		lines: [
-			...(0,lines/* planLines */.HN)(shown, asked),
+			...(0,lines/* planLines */.HN)(shown, requested),
 			...(same
 				? ['The plan is the same as in the report.']
 				: ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
 			...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-			...(approved || again === (digest ?? '')
+			...(approved || newDigest === (digest ?? '')
 				? []
 				: [
-					`The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
+					`The digest of the report is ${digest}, this one is ${newDigest}. Digests can differ between releases.`,
 				]),
 			...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
 		],
 	};
 };
-const limitedByDigest = (digest, { plan, target }, asked, observed) => {
+const limitedByDigest = (digest, { plan, target }, requested, observed) => {
 	if (plan.kind === 'blocked')
 		return undefined;
-	const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, asked, observed);
+	const deletions = (0,approval/* approvedDeletions */.n)(digest, { plan, target }, requested, observed);
 	return deletions && (0,steps_deletions/* limitedTo */.sp)(plan, deletions);
 };
 const parseReport = (text) => {
@@ -348,7 +348,7 @@ const progressGuard = () => {
 };
 
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(63161);
+var make_plan = __webpack_require__(79827);
 // EXTERNAL MODULE: ./src/time/abort.ts
 var abort = __webpack_require__(2343);
 ;// CONCATENATED MODULE: ./src/run/deploy/settle.ts
@@ -404,7 +404,7 @@ var steps = __webpack_require__(14780);
 const unknownAboutClients = ({ inputs }, observed, plan) => {
 	if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
 		return 'etcd does not report which CA they use';
-	if ((0,steps/* openTlsSteps */.rD)(inputs.desired, observed).includes('close'))
+	if ((0,steps/* pendingTlsSteps */.mK)(inputs.desired, observed).includes('close'))
 		return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
 	const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
 	return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
@@ -553,8 +553,8 @@ var etcdctl = __webpack_require__(63869);
 var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/observe/ask.ts
 var ask = __webpack_require__(33309);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var report_steps = __webpack_require__(70021);
+// EXTERNAL MODULE: ./src/report/plan-steps.ts
+var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/run/deploy/verify-tls.ts
 
 
@@ -586,7 +586,7 @@ const socketsThatNeedTls = ({ etcd }, member, host) => {
 	return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
 };
 const seePlainHttpEnded = async (site, sockets) => {
-	const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* throughDetours */.O4)(site.detours, address), port }));
+	const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* applyDetours */.LA)(site.detours, address), port }));
 	const answers = await (0,connections/* askWithoutTls */.r)(site, ways);
 	const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
 	return {
@@ -623,7 +623,7 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 			kinds: ['tls-not-in-force'],
 		});
 	}
-	const notes = (0,report_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,message/* ofMember */.mB)(name, `could not check ${what}`))));
+	const notes = (0,plan_steps/* mergeSentences */.r2)(seen.flatMap(({ name, unchecked }) => unchecked.map((what) => (0,message/* ofMember */.mB)(name, `could not check ${what}`))));
 	for (const note of notes)
 		ci.info(note);
 	if (notes.length === 0)
@@ -802,4 +802,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7,11 +7,11 @@ exports.modules = {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H: function() { return /* binding */ remembered; }
+/* harmony export */   B: function() { return /* binding */ memoize; }
 /* harmony export */ });
-const remembered = (make) => {
-	const made = new Map();
-	return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key);
+const memoize = (compute) => {
+	const cache = new Map();
+	return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key);
 };
 
 
@@ -348,8 +348,8 @@ const readClusterId = async (site, { clientUrl }) => {
 /* harmony export */   mD: function() { return /* binding */ withRecordedChanges; },
 /* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
 /* harmony export */ });
-/* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80945);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
 
 
@@ -362,7 +362,7 @@ const withRecordedChanges = (host, record) => {
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
 	};
 };
 const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
@@ -375,7 +375,7 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
 		environment: { ...host.environment, given },
-		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
+		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
 const withDiscoveredFacts = async (site, seen) => {
@@ -392,7 +392,7 @@ const withDiscoveredFacts = async (site, seen) => {
 		...host,
 		hasMemberData: true,
 		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
-		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
+		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
 		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
 		files: {
 			...host.files,
@@ -1129,7 +1129,7 @@ const findCertificates = (search, source) => {
 };
 const signsCertificates = ({ read, given }) => {
 	const word = read('operation');
-	if (!(0,operations/* isOperationWord */.kI)(word))
+	if (!(0,operations/* isOperationName */.F)(word))
 		return false;
 	const { operation, mode } = (0,operations/* operationAndMode */.SQ)(word, read('restore-keys') !== '');
 	const hasClients = (0,operations/* isHealthCheck */.v9)(operation) && given.includes('client-certificates');
@@ -1427,8 +1427,8 @@ const isValid = (certificate) => certificate === undefined || (0,_ssh_wire_js__W
 const identityFinder = (finder) => {
 	let lastQuestion = Promise.resolve();
 	const inTurn = (ask) => (lastQuestion = lastQuestion.then(ask));
-	const fileAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .remembered */ .H)((path) => readKeyFile(path, finder, inTurn));
-	const agentAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .remembered */ .H)(readAgent);
+	const fileAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)((path) => readKeyFile(path, finder, inTurn));
+	const agentAt = (0,_cluster_memoize_js__WEBPACK_IMPORTED_MODULE_8__/* .memoize */ .B)(readAgent);
 	return async (places) => {
 		const agent = await agentAt(places.agentSocket);
 		const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)];
@@ -1835,4 +1835,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -133,7 +133,7 @@ const recordFacts = (desired, observed, now) => {
 	const shown = {
 		desired: {
 			...others,
-			operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationWord */ .MW)({ operation, mode }),
+			operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .operationName */ .Xn)({ operation, mode }),
 			roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
 		},
 		observed: withoutSecrets(observed),
@@ -467,7 +467,7 @@ var external_node_crypto_ = __webpack_require__(77598);
 // EXTERNAL MODULE: ./src/plan/blocked.ts
 var blocked = __webpack_require__(81199);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(63161);
+var make_plan = __webpack_require__(79827);
 // EXTERNAL MODULE: ./src/plan/plan.ts
 var plan_plan = __webpack_require__(48720);
 // EXTERNAL MODULE: ./src/plan/record.ts
@@ -555,7 +555,7 @@ const inputsThatDiffer = (asked, observed) => {
 	const { version } = asked.release;
 	const isOtherCa = hosts.some(({ files: { ca } }) => ca && caPem !== '' && !(0,trust/* sameCaBundle */.L6)(ca.text, caPem));
 	const isOtherProxy = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ keepProxy }) => keepProxy !== asked.etcd.keepProxy);
-	const isOtherListen = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ host, words }) => asked.members.some((one) => one.name === host.member && (0,addresses/* unusualAddresses */.Yt)(one).listen?.join() !== words.listen?.join()));
+	const isOtherListen = (0,present_members/* presentMembers */.P6)(asked, hosts).some(({ host, words }) => asked.members.some((one) => one.name === host.member && (0,addresses/* nonDefaultAddresses */.PA)(one).listen?.join() !== words.listen?.join()));
 	return [
 		...(0,findings/* when */.z)(isOtherListen || (cluster !== undefined && (0,member_list/* membershipDifferences */.j6)(asked, cluster).length > 0), 'hosts'),
 		...(0,findings/* when */.z)(version !== '' && cluster?.statuses?.some((one) => one.version !== version) === true, 'version'),
@@ -594,8 +594,8 @@ const withOrigins = (plan, { asked, observed, origins }) => {
 var unfinished_turns = __webpack_require__(67645);
 // EXTERNAL MODULE: ./src/report/lines.ts + 1 modules
 var lines = __webpack_require__(98774);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var report_steps = __webpack_require__(70021);
+// EXTERNAL MODULE: ./src/report/plan-steps.ts
+var plan_steps = __webpack_require__(20973);
 // EXTERNAL MODULE: ./src/run/deploy/expected-plan.ts + 1 modules
 var expected_plan = __webpack_require__(12346);
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -667,7 +667,7 @@ const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) 
 	if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
 		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. Leaving
 		// it to a host's timer is no alternative, because the last member of a minor upgrade cannot go back.
-		for (const { title, reason } of (0,report_steps/* stageLines */.io)(leftovers))
+		for (const { title, reason } of (0,plan_steps/* stageLines */.io)(leftovers))
 			run.ci.info(`${title}: ${reason}`);
 		run.ci.info('the rest is planned after that');
 		return decision;
@@ -701,7 +701,7 @@ const printNextStep = ({ ci }, step) => {
 	const summary = `continuing as planned: ${step.summary}`;
 	for (const line of (0,lines/* planLines */.HN)({ ...step, kind: 'ready', summary }))
 		ci.info(line);
-	for (const warning of (0,report_steps/* mergeMessages */.jw)(step.warnings ?? []))
+	for (const warning of (0,plan_steps/* mergeMessages */.jw)(step.warnings ?? []))
 		ci.warning(warning);
 };
 const publishPlan = (run, observed, planned) => {
@@ -730,7 +730,7 @@ const publishPlan = (run, observed, planned) => {
 		print(line);
 	// A deploy gives the warnings of a later step when it gets there.
 	const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
-	for (const warning of (0,report_steps/* mergeMessages */.jw)(steps.flatMap(({ warnings = [] }) => warnings)))
+	for (const warning of (0,plan_steps/* mergeMessages */.jw)(steps.flatMap(({ warnings = [] }) => warnings)))
 		ci.warning(warning);
 	for (const line of (0,lines/* planDetailLines */.WV)(plan))
 		print(line);
@@ -756,7 +756,7 @@ __webpack_require__.d(__webpack_exports__, {
 // EXTERNAL MODULE: ./package.json
 var package_0 = __webpack_require__(8330);
 // EXTERNAL MODULE: ./src/plan/make-plan.ts + 26 modules
-var make_plan = __webpack_require__(63161);
+var make_plan = __webpack_require__(79827);
 // EXTERNAL MODULE: ./src/plan/steps/approval.ts + 1 modules
 var approval = __webpack_require__(51610);
 // EXTERNAL MODULE: ./src/plan/steps/deletions.ts
@@ -921,8 +921,8 @@ var raft_members = __webpack_require__(17579);
 var read_latency = __webpack_require__(39847);
 // EXTERNAL MODULE: ./src/cluster/operations.ts
 var operations = __webpack_require__(10682);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/etcd/settings/in-force.ts
 var in_force = __webpack_require__(87357);
 // EXTERNAL MODULE: ./src/etcd/settings/settings.ts
@@ -933,8 +933,8 @@ var network = __webpack_require__(26256);
 var message = __webpack_require__(9568);
 // EXTERNAL MODULE: ./src/plan/warnings/weak-settings.ts
 var weak_settings = __webpack_require__(34451);
-// EXTERNAL MODULE: ./src/report/steps.ts
-var steps = __webpack_require__(70021);
+// EXTERNAL MODULE: ./src/report/plan-steps.ts
+var plan_steps = __webpack_require__(20973);
 ;// CONCATENATED MODULE: ./src/run/deploy/verify-settings.ts
 
 
@@ -958,7 +958,7 @@ const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) =>
 	const lines = plan.units.find(({ member }) => member === name)?.config;
 	if (adopted === undefined || lines === undefined || !(0,stage/* membersIn */.Jp)(plan.stages, 'roll').includes(name))
 		return adopted?.configChangedSince ? undefined : adopted;
-	return { ...adopted, override: { config: { path: (0,places/* overridePaths */.zY)(adopted.layout).config, lines } } };
+	return { ...adopted, override: { config: { path: (0,paths/* overridePaths */.zY)(adopted.layout).config, lines } } };
 };
 const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
 	const { member } = site;
@@ -975,7 +975,7 @@ const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promi
 	return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
 const requireSettingsInForce = ({ ci, progress }, effects) => {
-	const merged = (pick) => (0,steps/* mergeMessages */.jw)(effects.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
+	const merged = (pick) => (0,plan_steps/* mergeMessages */.jw)(effects.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
 	const notes = merged(({ unchecked }) => unchecked.map((what) => `could not check ${what}`)).map(message/* renderMessage */.e4);
 	for (const note of notes)
 		ci.info(note);
@@ -1223,4 +1223,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -7,11 +7,11 @@ exports.modules = {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   H: function() { return /* binding */ remembered; }
+/* harmony export */   B: function() { return /* binding */ memoize; }
 /* harmony export */ });
-const remembered = (make) => {
-	const made = new Map();
-	return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key);
+const memoize = (compute) => {
+	const cache = new Map();
+	return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key);
 };
 
 
@@ -295,12 +295,12 @@ const inWaves = (clusters) => {
 };
 const matrixLists = (clusters) => inWaves(clusters).flatMap((wave) => Array.from({ length: Math.ceil(wave.length / MAX_MATRIX) }, (_, part) => wave.slice(part * MAX_MATRIX, (part + 1) * MAX_MATRIX).map(({ name }) => name)));
 const checkClusters = (file, { env, readFile, now, warn }) => {
-	const hostKeys = (0,memoize/* remembered */.H)(hostKeyChecker);
+	const hostKeys = (0,memoize/* memoize */.B)(hostKeyChecker);
 	const options = {
 		// The inputs of this run must not hide an error in the file.
 		env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
 		plugin: false,
-		readFile: (0,memoize/* remembered */.H)(readFile),
+		readFile: (0,memoize/* memoize */.B)(readFile),
 		file,
 	};
 	const owners = new Map();
@@ -500,7 +500,7 @@ const parseReportSummary = (text) => {
 	const [at, failure] = [asTime(report['startedAt']), report['failure']];
 	if (cluster === '')
 		return 'it has no cluster name, because its run did not use a cluster file';
-	if (!(0,operations/* isOperationWord */.kI)(operation))
+	if (!(0,operations/* isOperationName */.F)(operation))
 		return 'its operation is unknown';
 	if (at === undefined)
 		return 'it has no start time';
@@ -786,7 +786,7 @@ const problemsWithAll = ({ source, commandLine, confirm }) => {
 	const problem = (input, rule, example = '') => ({ input, value: '', rule, example });
 	const word = source.read('operation');
 	const problems = OF_ONE_CLUSTER.filter((name) => source.given.includes(name)).map((name) => problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'));
-	if (!(0,operations/* isOperationWord */.kI)(word))
+	if (!(0,operations/* isOperationName */.F)(word))
 		return [...problems, problem('operation', 'is unknown', 'status')];
 	if (command_line_arguments/* NEVER_FOR_ALL */.tq.includes((0,operations/* operationAndMode */.SQ)(word).operation))
 		problems.push(problem('--all', `cannot be used with ${word}; name one cluster`, `etcd-deploy ${word} staging`));
@@ -834,7 +834,7 @@ const runForAll = async (job) => {
 const hasWork = ({ plan }) => plan !== undefined && plan.kind !== 'none';
 const changeWaveByWave = async (fleet, word, clusters) => {
 	const { ci, commandLine, confirm } = fleet.job;
-	const planWord = (0,operations/* operationWord */.MW)({ ...(0,operations/* operationAndMode */.SQ)(word), mode: 'plan' });
+	const planWord = (0,operations/* operationName */.Xn)({ ...(0,operations/* operationAndMode */.SQ)(word), mode: 'plan' });
 	let failed = await runClusters(fleet, planWord, clusters);
 	if (failed.length > 0)
 		return ci.info(`Nothing was changed: there is no plan for ${someClusters(failed)}.`);
@@ -995,4 +995,4 @@ const endOfFailure = ({ ci, redact }, error) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { sshDriver } from '../../src/apply/ssh-driver.js'
-import { HASHED_BYTES, DIVERGED_NEXT } from '../../src/cluster/status/divergence.js'
+import { FAST_HASH_BYTES, DIVERGED_NEXT } from '../../src/cluster/status/divergence.js'
 import type { ClusterDriver } from '../../src/engine/port.js'
 import type { CommandResult } from '../../src/ssh/port.js'
 import { failureOf, setUp } from '../engine/rolling.fixture.js'
@@ -87,7 +87,7 @@ describe("a rolling restart's comparison of the members' data", () => {
     ['hashes a small database at once', 1, ['hash etcd-1', 'hash etcd-2', 'hash etcd-3']],
     [
       'preloads and hashes a large database on one member at a time',
-      HASHED_BYTES + 1,
+      FAST_HASH_BYTES + 1,
       ['preload etcd-1', 'hash etcd-1', 'preload etcd-2', 'hash etcd-2', 'preload etcd-3', 'hash etcd-3'],
     ],
   ])('%s', async (_, dbSize, comparison) => {

@@ -8,7 +8,7 @@ import { OPERATION_NAMES, OPERATIONS } from '../../campaign/operations.js'
 import { asPlayed } from '../../campaign/play.js'
 import { readBundle, RULES, without } from '../../campaign/rules.js'
 import { shorten } from '../../campaign/shorten.js'
-import { OPERATION_WORDS } from '../../src/cluster/operations.js'
+import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 
 const first = (number: number, seed = 'a', only: readonly string[] = []): readonly Chain[] => {
   const chains = chainsOf(seed, only)
@@ -35,7 +35,7 @@ describe('the operations of the fault injection campaign', () => {
 
   it('use every operation of the action', () =>
     expect(new Set(all.flatMap(({ runs }) => runs))).toEqual(
-      new Set(OPERATION_WORDS.filter((word) => !word.startsWith('plan'))),
+      new Set(OPERATION_VALUES.filter((word) => !word.startsWith('plan'))),
     ))
 
   it('change every input that affects a running cluster', () => {

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import {
   type DataSample,
   describeDivergence,
-  divergenceIn,
+  findDivergence,
   suggestsDivergence,
-  judgeHashes,
+  evaluateHashes,
   type MemberHash,
   highestRevision,
   lowestRevision,
@@ -89,7 +89,7 @@ describe('detecting divergence from member statuses', () => {
       undefined,
     ],
   ])('%s', (_name, rounds, says) => {
-    const found = divergenceIn(rounds)
+    const found = findDivergence(rounds)
     expect(found && describeDivergence(found)).toBe(says)
   })
 
@@ -129,7 +129,7 @@ describe('detecting divergence from member statuses', () => {
           c = Math.min(a, c + moreC)
           return round(say(oldB, b, gapB), say(oldC, c, gapC), say(a, a, 0))
         })
-        expect(divergenceIn(rounds)).toBeUndefined()
+        expect(findDivergence(rounds)).toBeUndefined()
       }),
       { numRuns: 3_000 },
     )
@@ -139,7 +139,7 @@ describe('detecting divergence from member statuses', () => {
     fc.assert(
       fc.property(fc.tuple(fc.nat(), fc.nat(), fc.nat()), fc.nat(), ([x, y, z], applied) => {
         const quiet = round(at(x, applied), at(y, applied), at(z, applied))
-        expect(divergenceIn([quiet, quiet]) !== undefined).toBe(new Set([x, y, z]).size > 1)
+        expect(findDivergence([quiet, quiet]) !== undefined).toBe(new Set([x, y, z]).size > 1)
       }),
     )
   })
@@ -187,7 +187,7 @@ describe('comparing hashes at one revision', () => {
       'a hashes to 7 at revision 61, c hashes to 9 at revision 61',
     ],
   ])('%s', (_name, hashes, expected) => {
-    const found = judgeHashes(hashes, '61')
+    const found = evaluateHashes(hashes, '61')
     expect(found.kind === 'differ' ? describeDivergence(found.divergence) : found.kind).toBe(expected)
   })
 })

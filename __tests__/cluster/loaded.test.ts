@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { changedByRecord, changedByTimes, type FileTimes } from '../../src/cluster/facts/loaded.js'
+import { changedByRecord, changedByTimes, type FileTimes } from '../../src/cluster/facts/file-changes.js'
 
 const OLD: FileTimes = { created: 900, modified: 900, changed: 900 }
 const RELABELLED: FileTimes = { ...OLD, changed: 2000 }

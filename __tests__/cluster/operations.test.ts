@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import {
   operationAndMode,
-  isOperationWord,
-  OPERATION_WORDS,
+  isOperationName,
+  OPERATION_VALUES,
   OPERATIONS,
-  type OperationWord,
-  operationWord,
+  type OperationName,
+  operationName,
 } from '../../src/cluster/operations.js'
 
 describe('the values of the operation input', () => {
-  it.each<readonly [OperationWord, string, string]>([
+  it.each<readonly [OperationName, string, string]>([
     ['deploy', 'deploy', 'do'],
     ['plan', 'deploy', 'plan'],
     ['health', 'health', 'do'],
@@ -20,10 +20,10 @@ describe('the values of the operation input', () => {
     ['plan-restore-keys', 'restore-keys', 'plan'],
   ])('%s selects the operation %s in mode %s', (word, operation, mode) => {
     expect(operationAndMode(word)).toEqual({ operation, mode })
-    expect(operationWord(operationAndMode(word))).toBe(word)
+    expect(operationName(operationAndMode(word))).toBe(word)
   })
 
-  it.each<readonly [OperationWord, string, string]>([
+  it.each<readonly [OperationName, string, string]>([
     ['restore', 'restore-keys', 'do'],
     ['plan-restore', 'restore-keys', 'plan'],
     ['destroy', 'destroy', 'do'],
@@ -32,15 +32,15 @@ describe('the values of the operation input', () => {
   })
 
   it('exclude unknown values and Object.prototype properties', () => {
-    for (const text of ['', 'upgrade', 'constructor', 'Deploy']) expect(isOperationWord(text)).toBe(false)
+    for (const text of ['', 'upgrade', 'constructor', 'Deploy']) expect(isOperationName(text)).toBe(false)
   })
 
   it('are all documented in action.yml, and cover every operation', () => {
     const yaml = readFileSync('action.yml', 'utf8')
-    for (const word of OPERATION_WORDS) expect(yaml).toContain(`\`${word}\``)
+    for (const word of OPERATION_VALUES) expect(yaml).toContain(`\`${word}\``)
     expect(
       new Set(
-        OPERATION_WORDS.flatMap((word) =>
+        OPERATION_VALUES.flatMap((word) =>
           [false, true].map((keys) => operationAndMode(word, keys).operation),
         ),
       ),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readAction, readGroups } from '../../script/generators/action-tables.js'
-import { OPERATION_WORDS } from '../../src/cluster/operations.js'
+import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 import { answerWithoutRun } from '../../src/command-line/help.js'
 import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
 import { COMMANDS, INIT_FLAGS, parseProgramArguments } from '../../src/command-line/arguments.js'
@@ -45,7 +45,7 @@ describe('the help text', () => {
   it('fits on a 24-line screen with the prompt, and lists every operation', () => {
     const { text } = tell(['--help'])
     expect(text.split('\n').length).toBeLessThanOrEqual(24)
-    for (const word of ['init', ...OPERATION_WORDS.filter((name) => !name.startsWith('plan-'))])
+    for (const word of ['init', ...OPERATION_VALUES.filter((name) => !name.startsWith('plan-'))])
       expect(text).toContain(`\n  ${word} `)
   })
 
@@ -66,7 +66,7 @@ describe('the help text', () => {
     expect(tell(['plan-defrag', '--help']).text).toContain('--exit-code')
   })
 
-  it.each(OPERATION_WORDS)('of %s lists every input that it uses, within three screens', (word) => {
+  it.each(OPERATION_VALUES)('of %s lists every input that it uses, within three screens', (word) => {
     const { text } = tell([word, '--help'])
     const listed = text.replaceAll('[no-]', '').split(/\s+/)
     for (const name of Object.values(inputsUsedBy(word)).flat()) expect(listed).toContain(`--${name}`)
@@ -129,7 +129,7 @@ describe('the CLI, before it starts an operation,', () => {
     expect(tell([], {}, false)).toEqual({ text: '', code: 0 })
   })
 
-  it.each(OPERATION_WORDS)('prints the help of %s, with examples that the parser accepts', (operation) => {
+  it.each(OPERATION_VALUES)('prints the help of %s, with examples that the parser accepts', (operation) => {
     const { text, code } = tell([operation, '--help'])
     expect(code).toBe(0)
     const calls = [...text.matchAll(/^ {2}etcd-deploy (.*)$/gm)]

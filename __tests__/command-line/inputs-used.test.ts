@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { OPERATION_WORDS, type OperationWord } from '../../src/cluster/operations.js'
+import { OPERATION_VALUES, type OperationName } from '../../src/cluster/operations.js'
 import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
 import { INPUT_NAMES, type InputName } from '../../src/inputs/table.js'
 import { deploy, problemsIn, readWith, type Texts } from '../inputs/setting.js'
 
-const usedBy = (word: OperationWord): readonly InputName[] => Object.values(inputsUsedBy(word)).flat()
+const usedBy = (word: OperationName): readonly InputName[] => Object.values(inputsUsedBy(word)).flat()
 
 /** A value for each input that only some operations accept. */
 const VALUES: Partial<Record<InputName, string>> = {
@@ -23,7 +23,7 @@ const VALUES: Partial<Record<InputName, string>> = {
 }
 
 /** Returns the minimal inputs of an operation. */
-const enoughFor = (operation: OperationWord): Texts => ({
+const enoughFor = (operation: OperationName): Texts => ({
   ...deploy,
   operation,
   confirm: 'cdf818194e3a8c32',
@@ -41,19 +41,19 @@ const isTurnedDown = (texts: Texts, name: InputName): boolean => {
 
 describe('the table of the inputs that each operation uses', () => {
   it('covers every input', () =>
-    expect(INPUT_NAMES.filter((name) => !OPERATION_WORDS.flatMap(usedBy).includes(name))).toEqual([
+    expect(INPUT_NAMES.filter((name) => !OPERATION_VALUES.flatMap(usedBy).includes(name))).toEqual([
       'operation',
       // Only `overview` uses `reports`.
       'reports',
     ]))
 
-  it.each(OPERATION_WORDS)('agrees with input validation for %s', (word) => {
+  it.each(OPERATION_VALUES)('agrees with input validation for %s', (word) => {
     const names = Object.keys(VALUES) as InputName[]
     const taken = names.filter((name) => !isTurnedDown({ ...enoughFor(word), [name]: VALUES[name]! }, name))
     expect(names.filter((name) => usedBy(word).includes(name))).toEqual(taken)
   })
 
-  it.each(OPERATION_WORDS)('includes every input that %s requires', (word) => {
+  it.each(OPERATION_VALUES)('includes every input that %s requires', (word) => {
     const asked = problemsIn({ ...deploy, operation: word, hosts: '', 'ca-cert': '', 'ca-key': '' })
     expect(usedBy(word)).toEqual(expect.arrayContaining(asked.map((line) => line.split(' ')[0])))
   })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isOperationWord } from '../../src/cluster/operations.js'
+import { isOperationName } from '../../src/cluster/operations.js'
 import { INIT_FLAGS, parseProgramArguments } from '../../src/command-line/arguments.js'
 import { inputsUsedBy } from '../../src/command-line/inputs-used.js'
 import { INPUT_NAMES } from '../../src/inputs/table.js'
@@ -31,7 +31,7 @@ const problemsOf = (command: string): readonly string[] => {
 
 const unusedFlags = (flags: ReadonlyMap<string, readonly string[]>): readonly string[] => {
   const operation = flags.get('operation')?.[0] ?? 'deploy'
-  if (!isOperationWord(operation)) return []
+  if (!isOperationName(operation)) return []
   const { featured, others } = inputsUsedBy(operation)
   return [...flags.keys()].filter((name) => !['operation', ...featured, ...others].includes(name))
 }

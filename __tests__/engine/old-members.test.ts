@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { OLD_MEMBERS_ADVICE } from '../../src/cluster/status/raft-members.js'
+import { OUTDATED_LIST_ADVICE } from '../../src/cluster/status/raft-members.js'
 import type { RollTask } from '../../src/engine/port.js'
 import { rollEngine } from '../../src/engine/roll.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
@@ -19,7 +19,7 @@ describe('a member that uses an outdated member list', () => {
       what: 'its restart triggered a bug in etcd 3.6',
       where: 'etcd-3',
       why: `it ${SAYS}`,
-      next: expect.stringContaining(OLD_MEMBERS_ADVICE),
+      next: expect.stringContaining(OUTDATED_LIST_ADVICE),
     })
     expect(asked).toEqual(['etcd-2 3.6.14 3', 'etcd-3 3.6.14 3'])
     expect(result).toMatchObject({ rolled: ['etcd-2', 'etcd-3'], untouched: ['etcd-1'] })
@@ -38,7 +38,7 @@ describe('a member that uses an outdated member list', () => {
     }
     const { message, facts } = await failureOf(go({ observe, oldMembers: () => Promise.resolve(SAYS) }))
     expect(message).toContain(`etcd-2 ${SAYS}; `)
-    expect(facts.next).toContain(OLD_MEMBERS_ADVICE)
+    expect(facts.next).toContain(OUTDATED_LIST_ADVICE)
   })
 
   it('does not stop the rolling change if the host cannot be checked for it', async () => {

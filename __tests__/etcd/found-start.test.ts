@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { EtcdStart } from '../../src/cluster/facts/etcds.js'
-import { findPlaces } from '../../src/etcd/unit/found-start.js'
+import { locationsOf } from '../../src/etcd/unit/found-start.js'
 
 const unit = (exec: string, more = ''): EtcdStart => ({
   argv: [],
@@ -86,7 +86,7 @@ describe("finding etcd's paths and ports in a start command", () => {
     ['an ExecStart line with a prefix', unit('-/usr/bin/etcd --data-dir=/a'), { dataDir: '/a' }],
   ]
   it.each(cases)('reads %s', (_, start, places) =>
-    expect(findPlaces(start)).toEqual({ ...nothing, ...places }),
+    expect(locationsOf(start)).toEqual({ ...nothing, ...places }),
   )
 
   it.each([
@@ -95,7 +95,7 @@ describe("finding etcd's paths and ports in a start command", () => {
     ['an API server', '/usr/local/bin/kube-apiserver --etcd-servers=https://a:2379'],
     ['a tool whose name starts with etcd', '/usr/bin/etcd-defrag --endpoints=https://a:2379'],
     ['an unrelated command', '/usr/bin/true'],
-  ])('finds no etcd in %s', (_, exec) => expect(findPlaces(unit(exec))).toBeUndefined())
+  ])('finds no etcd in %s', (_, exec) => expect(locationsOf(unit(exec))).toBeUndefined())
 })
 
 describe("a unit that mentions one of etcd's proxies", () => {
@@ -108,11 +108,11 @@ describe("a unit that mentions one of etcd's proxies", () => {
     ['/bin/sh -c "exec /usr/bin/etcd gateway start"'],
     [`${DOCKER} /usr/local/bin/etcd grpc-proxy start`],
   ])('is not a member if it runs %s', (exec, more = '') =>
-    expect(findPlaces(unit(exec, more))).toBeUndefined(),
+    expect(locationsOf(unit(exec, more))).toBeUndefined(),
   )
 
   it.each(['/usr/bin/etcd --name gateway', `${DOCKER} etcd --name gateway`])(
     'is a member if it runs %s',
-    (exec) => expect(findPlaces(unit(exec))).toBeDefined(),
+    (exec) => expect(locationsOf(unit(exec))).toBeDefined(),
   )
 })

@@ -4,7 +4,7 @@ import {
   parseExecStart,
   parseUnit,
   quoteArgument,
-  quoteProgram,
+  quoteBinaryPath,
   quoteWord,
 } from '../../src/etcd/unit/parse-unit.js'
 
@@ -76,7 +76,7 @@ const argument = text.filter((value) => !value.includes('\0'))
 
 const unitOf = (argv: readonly string[]) => {
   const [program = '', ...rest] = argv
-  const words = [quoteProgram(program), ...rest.map(quoteArgument)]
+  const words = [quoteBinaryPath(program), ...rest.map(quoteArgument)]
   return `[Unit]\nDescription=x\n\n[Service]\nExecStart=${words.join(' \\\n  ')}\nRestart=always\n`
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { lastWalEntry, membersInSnapshot, membersSwitchedTo } from '../../src/etcd/storage/wal.js'
+import { lastWalEntry, membersInSnapshot, parseConfigSwitch } from '../../src/etcd/storage/wal.js'
 import { snapshotFile } from './raft-snapshot.fixture.js'
 import { RECORDED } from './wal.fixture.js'
 
@@ -35,7 +35,7 @@ it.each([
   ['2 switched to configuration voters=()', { voters: [], learners: [] }],
   ['2 became follower at term 3', undefined],
 ])('the raft configuration is parsed from the log line: %s', (line, expected) => {
-  expect(membersSwitchedTo(line)).toEqual(expected)
+  expect(parseConfigSwitch(line)).toEqual(expected)
 })
 
 const LAST = { term: '2', index: '6' }

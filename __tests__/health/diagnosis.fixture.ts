@@ -1,4 +1,4 @@
-import type { Diagnosis, Examination, Naming } from '../../src/cluster/status/diagnosis.js'
+import type { Diagnosis, Examination, ClusterNaming } from '../../src/cluster/status/diagnosis.js'
 import { parseVitalMetrics } from '../../src/etcd/api/vital-signs.js'
 import { findCauses } from '../../src/health/causes.js'
 import {
@@ -16,7 +16,7 @@ import { vitalMetrics } from '../etcd/vital-signs.fixture.js'
 import { verdictOn } from './signals.fixture.js'
 
 /** Diagnoses an examination, including the findings of the health rules for the same measurements. */
-export const diagnosisOn = (examination: Examination, naming: Naming = {}): Diagnosis => {
+export const diagnosisOn = (examination: Examination, naming: ClusterNaming = {}): Diagnosis => {
   const members = examination.members.slice(0, IDS.length)
   const answers = {
     ...good,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { HASHED_BYTES } from '../../src/cluster/status/divergence.js'
+import { FAST_HASH_BYTES } from '../../src/cluster/status/divergence.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { Site } from '../../src/host/site.js'
 import { compareData, type DataQueries } from '../../src/observe/data.js'
@@ -51,7 +51,7 @@ describe("the rule that compares the members' data", () => {
   it.each<[string, Parameters<typeof compare>, RegExp]>([
     [
       'a large database',
-      [withStatus(0, { dbSize: HASHED_BYTES + 1, dbSizeInUse: HASHED_BYTES + 1 })],
+      [withStatus(0, { dbSize: FAST_HASH_BYTES + 1, dbSizeInUse: FAST_HASH_BYTES + 1 })],
       /larger than 128 MiB.*etcdctl endpoint hashkv/,
     ],
     ['different releases', [withStatus(0, { version: '3.4.37' })], /same release/],

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { FolderMove } from '../../src/cluster/places.js'
+import type { DirectoryMove } from '../../src/cluster/paths.js'
 import { moveData, settleMove } from '../../src/host/move.js'
 import { localSession, SYNC } from './local-session.js'
 import { oneMember, put } from './one-member.js'
@@ -68,7 +68,7 @@ esac`,
     ...host,
     path,
     /** Moves directories. `log` is the WAL directory after the move. */
-    move: (log: string, ...moves: readonly FolderMove[]) =>
+    move: (log: string, ...moves: readonly DirectoryMove[]) =>
       moveData(
         siteOf(session, layout),
         {

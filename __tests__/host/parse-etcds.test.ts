@@ -13,7 +13,7 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { findPlaces } from '../../src/etcd/unit/found-start.js'
+import { locationsOf } from '../../src/etcd/unit/found-start.js'
 import { cgroupOwner, parseEtcds } from '../../src/host/parse-etcds.js'
 import { sh } from '../../src/host/scripts.js'
 import { ENVIRONMENT } from '../../src/ssh/shell.js'
@@ -205,7 +205,7 @@ describe.each(SHELLS)('the search for other etcd instances under $name', ({ argv
     const rows = stdout.split('\n').map((line) => line.split('\t'))
     const found = parseEtcds((key) => rows.filter((row) => row[0] === key).map((row) => row.slice(1)))
     const units = found.dormantEtcd.flatMap((fact) => {
-      const places = findPlaces(fact)
+      const places = locationsOf(fact)
       return places === undefined ? [] : [{ name: fact.name, ...places, dataIn: fact.dataIn }]
     })
     return {

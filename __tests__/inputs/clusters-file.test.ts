@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { readActionAsRunner } from '../../script/generators/action-tables.js'
-import { OPERATION_WORDS } from '../../src/cluster/operations.js'
+import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 import { parseProgramArguments } from '../../src/command-line/arguments.js'
 import { isFileKey, parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { readInputs } from '../../src/inputs/read.js'
@@ -371,7 +371,7 @@ describe('a run with a cluster file', () => {
     )
   })
 
-  it.each(OPERATION_WORDS)(
+  it.each(OPERATION_VALUES)(
     'does not warn during %s about values in the file that apply to other operations',
     (operation) => {
       const { 'ssh-private-key': key = '', 'ca-key': caKey = '', ...open } = deploy

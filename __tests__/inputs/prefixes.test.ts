@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { settlePrefixes } from '../../src/cluster/keys/prefixes.js'
+import { resolvePrefixes } from '../../src/cluster/keys/prefixes.js'
 import { parsePrefixes } from '../../src/inputs/prefixes.js'
 
 /** Resolves a list of prefixes against a snapshot that contains the keys in `stored`. */
@@ -7,7 +7,7 @@ const settled = (text: string, stored: readonly string[]) => {
   const list = parsePrefixes(text)
   if (!list.ok) throw new Error(list.faults[0]!.rule)
   const { keys, unclear } = list.value
-  return settlePrefixes(keys, unclear, (prefix) => stored.some((key) => key.startsWith(prefix)))
+  return resolvePrefixes(keys, unclear, (prefix) => stored.some((key) => key.startsWith(prefix)))
 }
 
 describe('the list of key prefixes to restore', () => {

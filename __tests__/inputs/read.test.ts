@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readAction } from '../../script/generators/action-tables.js'
-import { OPERATION_WORDS } from '../../src/cluster/operations.js'
+import { OPERATION_VALUES } from '../../src/cluster/operations.js'
 import { Failure } from '../../src/failure.js'
 import { readInputs, wantsSummary } from '../../src/inputs/read.js'
 import { inputReaderFor } from '../../src/inputs/source.js'
@@ -214,7 +214,7 @@ describe('validation of the inputs for the operation, its targets and its limits
     [
       'an unknown operation',
       { ...deploy, operation: 'upgrade' },
-      [`operation "upgrade" is not one of ${OPERATION_WORDS.join(', ')} (example: deploy)`],
+      [`operation "upgrade" is not one of ${OPERATION_VALUES.join(', ')} (example: deploy)`],
     ],
     [
       'a deploy without hosts',

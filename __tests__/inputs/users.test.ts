@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import { describeRights } from '../../src/cluster/auth/users.js'
+import { describePermissions } from '../../src/cluster/auth/users.js'
 import { parseClustersFile } from '../../src/inputs/clusters-file.js'
 import { secretTexts } from '../../src/inputs/secrets.js'
 import { parseUsers } from '../../src/inputs/users.js'
@@ -21,7 +21,7 @@ describe('the users input', () => {
     ['a: { read: [007, /é/] }', 'read on /é/, read on 007'],
     ['{"a": {"root": true}}', 'the role root'],
   ])('parses %j as the permissions "%s"', (text, rights) =>
-    expect(usersIn(text).map(describeRights)).toEqual([rights]),
+    expect(usersIn(text).map(describePermissions)).toEqual([rights]),
   )
 
   it('sorts users by name, and defaults to certificate login', () =>

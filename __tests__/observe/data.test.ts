@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Answer, HashKvEntry, StatusEntry } from '../../src/cluster/status/answers.js'
-import { describeDivergence, HASHED_BYTES } from '../../src/cluster/status/divergence.js'
+import { describeDivergence, FAST_HASH_BYTES } from '../../src/cluster/status/divergence.js'
 import { compareData, observedComparison, type DataQueries, type DataMember } from '../../src/observe/data.js'
 import { statusOf } from '../engine/views.fixture.js'
 import { memberAt } from '../pki/members.js'
@@ -61,7 +61,7 @@ const compare = async (...scripted: readonly ScriptedAnswers[]) => {
   return { says: divergence ? describeDivergence(divergence) : unknown, asked, hashedAtOnce }
 }
 
-const BIG = { dbSize: HASHED_BYTES + 1, dbSizeInUse: HASHED_BYTES + 1 }
+const BIG = { dbSize: FAST_HASH_BYTES + 1, dbSizeInUse: FAST_HASH_BYTES + 1 }
 const TOO_LARGE = expect.stringContaining('larger than 128 MiB')
 const ALONE = 'fewer than two voters answer at the checked URLs'
 const OTHER = { revision: '105', raftAppliedIndex: '500' }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isUnitOfCluster } from '../../src/plan/members/who-joins-and-leaves.js'
+import { isUnitOfCluster } from '../../src/plan/members/membership-change.js'
 import { findSurvivors } from '../../src/plan/state/survivors.js'
 import * as w from './world.js'
 

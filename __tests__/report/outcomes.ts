@@ -1,4 +1,4 @@
-import type { PhaseSpan, RollPhase } from '../../src/cluster/roll/phase.js'
+import type { PhaseSpan, RolloutPhase } from '../../src/cluster/roll/phase.js'
 import type { ReadyPlan } from '../../src/plan/plan.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import {
@@ -15,7 +15,7 @@ import {
 const namesOf = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `etcd-192.168.1.${index + 1}`)
 
-const GOOD: readonly (readonly [phase: RollPhase, ms: number])[] = [
+const GOOD: readonly (readonly [phase: RolloutPhase, ms: number])[] = [
   ['gate', 120],
   ['arm', 60],
   ['swap', 180],
@@ -29,7 +29,7 @@ const GOOD: readonly (readonly [phase: RollPhase, ms: number])[] = [
 /** Returns consecutive phases, starting at 3 s. */
 export const spansOf = (members: readonly string[], failing?: string): readonly PhaseSpan[] => {
   let at = 3000
-  const span = (member: string, phase: RollPhase, ms: number, ok = true): PhaseSpan => {
+  const span = (member: string, phase: RolloutPhase, ms: number, ok = true): PhaseSpan => {
     const from = at
     at += ms
     const verdict = { ok, condition: ok ? '' : 'service runs', reason: ok ? '' : 'etcd exited' }

@@ -4,7 +4,7 @@ import type { Stage } from '../../src/plan/stage.js'
 import { planLines } from '../../src/report/lines.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { planOverview } from '../../src/report/overview.js'
-import type { ReadyShown } from '../../src/report/steps.js'
+import type { ShownReadyPlan } from '../../src/report/plan-steps.js'
 import { renderSummary } from '../../src/report/summary.js'
 import { running } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -17,9 +17,9 @@ const pageOf = (outcome: Outcome): string =>
   renderSummary(outcome).replace(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
 
 const answersOf = (plan: Outcome['plan'], asked: Desired = w.desired): Record<string, string> =>
-  Object.fromEntries(planOverview(plan as ReadyShown, asked).map(({ about, text }) => [about, text]))
+  Object.fromEntries(planOverview(plan as ShownReadyPlan, asked).map(({ about, text }) => [about, text]))
 
-const withStages = (...stages: Stage[]): ReadyShown => ({ kind: 'ready', summary: '', stages })
+const withStages = (...stages: Stage[]): ShownReadyPlan => ({ kind: 'ready', summary: '', stages })
 const item = { member: 'm1', reason: '' }
 const GATES = 'Gates (not in the digest)'
 

@@ -1,6 +1,6 @@
 import type { Desired } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { operationWord } from '../../src/cluster/operations.js'
+import { operationName } from '../../src/cluster/operations.js'
 import { failureFacts } from '../../src/failure.js'
 import { blockedFailure } from '../../src/plan/blocked.js'
 import { planRun } from '../../src/plan/make-plan.js'
@@ -17,7 +17,7 @@ export const planned = (observed: Observed, change: Partial<Desired> = {}): Outc
   const asked: Desired = { ...w.desired, ...change, mode: 'plan' }
   const { plan, target: desired } = planRun(asked, observed, { now: w.now })
   return outcome({
-    operation: operationWord(asked),
+    operation: operationName(asked),
     healthy: false,
     verdict: undefined,
     plan: shownPlan(plan),

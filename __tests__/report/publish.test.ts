@@ -7,7 +7,7 @@ import { type RecordedFacts, recordFacts } from '../../src/plan/record.js'
 import { renderReportJson, type ReportDocument } from '../../src/report/json.js'
 import type { Outcome } from '../../src/report/outcome.js'
 import { renderOutputs } from '../../src/report/outputs.js'
-import { factsOf } from '../../src/report/recorded.js'
+import { parseRecorded } from '../../src/report/recorded.js'
 import { makeSecretRegistry, redactAll } from '../../src/report/redact.js'
 import { replay } from '../../src/report/replay.js'
 import { textOf } from '../docs/pages.js'
@@ -40,12 +40,12 @@ describe('internal fields of the desired and observed state in a JSON report', (
   })
 
   it('are restored for a replay', () =>
-    expect(factsOf(reportOf(outcome({ recorded: facts() })).recorded!)).toEqual(facts()))
+    expect(parseRecorded(reportOf(outcome({ recorded: facts() })).recorded!)).toEqual(facts()))
 
   it('include isPod, which a report of 1.1.0 shows only in runBy', () => {
     const owners = ['the static pod /etcd.yaml', 'the container kubepods/abc', 'the container etcd']
     const hosts = observed.hosts.map((host, index) => ({ ...host, runBy: owners[index]! }))
-    const replayed = factsOf(recordFacts(w.desired, { ...observed, hosts }, w.now)).observed
+    const replayed = parseRecorded(recordFacts(w.desired, { ...observed, hosts }, w.now)).observed
     expect(replayed.hosts.map(({ isPod }) => isPod)).toEqual([true, true, undefined])
   })
 

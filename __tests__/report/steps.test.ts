@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { ofMember } from '../../src/message.js'
-import { mergeFileChanges, mergeSentences } from '../../src/report/steps.js'
+import { mergeFileChanges, mergeSentences } from '../../src/report/plan-steps.js'
 
 describe('merging the log messages of several members', () => {
   it('merges members with the same sentence, and keeps the order and all other sentences', () => {

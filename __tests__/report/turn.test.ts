@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import type { PhaseSpan, RollPhase } from '../../src/cluster/roll/phase.js'
+import type { PhaseSpan, RolloutPhase } from '../../src/cluster/roll/phase.js'
 import { type EndedTurn, turnLine } from '../../src/report/turn.js'
 
 const PASSED = { verdict: { ok: true, condition: '', reason: '' } }
 const REFUSED = { verdict: { ok: false, condition: 'answers', reason: 'it does not answer' } }
-type Phase = RollPhase | readonly [RollPhase, Partial<PhaseSpan>]
+type Phase = RolloutPhase | readonly [RolloutPhase, Partial<PhaseSpan>]
 
 /** Returns the log line for a member's change that starts at noon and takes one second per phase. */
 const lineOf = (phases: readonly Phase[], more: Partial<EndedTurn> = {}): string | undefined =>

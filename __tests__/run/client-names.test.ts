@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { commonNameOf } from '../../src/cluster/auth/access.js'
-import type { ClientAsked, Desired } from '../../src/cluster/desired.js'
+import type { RequestedClient, Desired } from '../../src/cluster/desired.js'
 import { judgeClientNames } from '../../src/run/certificates/client-names.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { siteOf } from '../host/site.js'
@@ -12,7 +12,7 @@ const name = commonNameOf(pem)
 const coded = (text: string): string => Buffer.from(text).toString('base64')
 
 /** Checks one client certificate against a member that runs with `flag`. */
-const judge = (client: Omit<ClientAsked, 'folder'>, flag = '--name=a', more: Partial<Desired> = {}) => {
+const judge = (client: Omit<RequestedClient, 'folder'>, flag = '--name=a', more: Partial<Desired> = {}) => {
   const stdout = `certificate\t${coded(pem)}\nprocess\t${coded(`etcd\0${flag}\0`)}\n`
   const run = (() => Promise.resolve({ code: 0, stdout, stderr: '' })) as unknown as HostSession['run']
   const certificates = { ...w.desired.certificates, clients: [{ ...client, folder: '/run/a' }] }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { type GivenPlaces, type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
+import { type GivenPaths, type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
 import type { Member } from '../../src/cluster/member.js'
 import { judgeFlag } from '../../src/etcd/flags/check-flag.js'
 import { withRenewedInPlace } from '../../src/plan/adopted/certificates.js'
@@ -220,7 +220,7 @@ test.each([{}, { clients: 'https', peers: 'https' }] as const)(
 test.each(['flags', 'variables', 'config file'] as const)(
   'an explicit port must match the port of adopted members with %s',
   (form) => {
-    const plan = (givenLayout: GivenPlaces) => planOf({ givenLayout }, { form })
+    const plan = (givenLayout: GivenPaths) => planOf({ givenLayout }, { form })
     expect(readyOf(plan({ clientPort: 2379, peerPort: 2380 })).stages).toEqual([])
     for (const given of [{ clientPort: 2479 }, { peerPort: 2480 }])
       expect(kindsIn(plan(given))).toEqual(['adopted-at-other-urls'])

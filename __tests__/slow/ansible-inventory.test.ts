@@ -1,7 +1,7 @@
 /** Compares the inventory parsers with Ansible's. Install it with: script/lib/tools install ansible-core */
 import { execFileSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { inUrl } from '../../src/cluster/addresses.js'
+import { urlHost } from '../../src/cluster/addresses.js'
 import { convertInventory } from '../../src/inputs/inventory/inventory.js'
 import { findTool } from '../e2e/support/tools.js'
 import { fixturePath, fixtureText, LOGINS, loginsIn } from '../inputs/inventory/fixtures.js'
@@ -22,7 +22,7 @@ const listedLogins = (listing: Listing): readonly string[] => {
     const [user, host = name, port] = ['user', 'host', 'port'].map((key) =>
       (variables[`ansible_ssh_${key}`] ?? variables[`ansible_${key}`])?.toString(),
     )
-    return `${user ? `${user}@` : ''}${(port ? `${inUrl(host)}:${port}` : host).toLowerCase()}`
+    return `${user ? `${user}@` : ''}${(port ? `${urlHost(host)}:${port}` : host).toLowerCase()}`
   })
 }
 

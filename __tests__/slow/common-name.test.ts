@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { admitsName, ALLOWED_CN, ALLOWED_HOSTNAME } from '../../src/etcd/settings/peer-names.js'
-import { settingsIn } from '../../src/etcd/unit/read-unit.js'
+import { settingsFromUnit } from '../../src/etcd/unit/read-unit.js'
 import { readCertificate } from '../../src/pki/certificate.js'
 import { peerNameFindings } from '../../src/plan/certificates/common-name.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
@@ -67,7 +67,7 @@ const clusterWith = async (allowed: string | readonly string[], name = 'etcd', w
   })
 }
 
-const allowedIn = ({ unit }: { readonly unit: string }): string => settingsIn(unit).value(ALLOWED_CN)
+const allowedIn = ({ unit }: { readonly unit: string }): string => settingsFromUnit(unit).value(ALLOWED_CN)
 const nameOf = ({ certificate }: Model[number]): string =>
   readCertificate(certificate)!.subject.find(([attribute]) => attribute === 'CN')?.[1] ?? ''
 const stateOf = (model: Model): string =>

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { type HostNetwork, peerAddressOf } from '../../src/cluster/addresses.js'
 import { type Desired, KEPT_INPUTS } from '../../src/cluster/desired.js'
 import type { Observed } from '../../src/cluster/observed.js'
-import { settingsIn } from '../../src/etcd/unit/read-unit.js'
+import { settingsFromUnit } from '../../src/etcd/unit/read-unit.js'
 import { toolCommand, withEndpointAsAsked } from '../../src/host/as-member.js'
 import { readCertificate } from '../../src/pki/certificate.js'
 import { wantedUnit } from '../../src/plan/differences/unit.js'
@@ -50,7 +50,7 @@ describe('listen= and peer= in hosts', () => {
       const units = desired.members.map((member) => wantedUnit(desired, member))
       const at = (addresses: string, port: number) =>
         addresses.split(' ').map((one) => `https://${one}:${port}`)
-      const settings = settingsIn(units[0]!)
+      const settings = settingsFromUnit(units[0]!)
       expect(settings.urls('listen-client-urls')).toEqual(at(clients, 2379))
       expect(settings.urls('listen-peer-urls')).toEqual(at(peers, 2380))
       expect(settings.urls('initial-advertise-peer-urls')).toEqual(at(peer, 2380))

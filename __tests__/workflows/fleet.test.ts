@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
 import { readAction } from '../../script/generators/action-tables.js'
-import { isOperationWord, OPERATIONS } from '../../src/cluster/operations.js'
+import { isOperationName, OPERATIONS } from '../../src/cluster/operations.js'
 import { NEVER_FOR_ALL } from '../../src/command-line/arguments.js'
 import { isFileKey } from '../../src/inputs/clusters-file.js'
 import { DEFAULTS, HIDDEN_INPUTS, INPUT_NAMES, variableOf } from '../../src/inputs/table.js'
@@ -121,7 +121,7 @@ describe('the validation step of the fleet workflow', () => {
     const [, isChange, first = ''] =
       /^is-change=(.*)\nfirst=(.*)\n$/.exec(course({ OPERATION }).outputs) ?? []
     expect(isChange).toBe(String(needs.reportsChange))
-    expect(isOperationWord(first)).toBe(true)
+    expect(isOperationName(first)).toBe(true)
     expect(first.startsWith('plan')).toBe(needs.reportsChange)
   })
 

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { basename, join, posix } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { parse } from 'yaml'
-import { isOperationWord, operationAndMode, OPERATIONS } from '../../src/cluster/operations.js'
+import { isOperationName, operationAndMode, OPERATIONS } from '../../src/cluster/operations.js'
 import { renderWorkflows } from '../../src/init/workflows.js'
 import { readPage } from '../docs/markdown.js'
 import { projectFiles, projectPages } from '../docs/pages.js'
@@ -97,7 +97,7 @@ const isOurs = ({ uses }: Step): boolean => /etcd-deploy(?:@|$)/.test(uses ?? ''
 const isChange = (step: Step, job: Job): boolean => {
   const word = step.with?.['operation'] ?? 'deploy'
   if (word.startsWith('${{')) return job.env?.['STAGE'] !== 'read'
-  if (!isOperationWord(word)) return false
+  if (!isOperationName(word)) return false
   const { operation, mode } = operationAndMode(word, false)
   return mode === 'do' && OPERATIONS[operation].reportsChange
 }

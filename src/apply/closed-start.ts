@@ -26,7 +26,7 @@ import { errorClause, Failure, RETRY, retryAfter, retryWithOtherInputs } from '.
 import { revokeOverConnection } from '../host/restore-leases.js'
 import { askClosedMember, CLOSED_EXITED, revokeLeasesWithEtcdctl, whileClosed } from '../host/restore.js'
 import type { Site } from '../host/site.js'
-import { settingOn } from '../plan/restore/hosts.js'
+import { nextStartValue } from '../plan/restore/hosts.js'
 import type { SharedRecord } from '../plan/restore/restore.js'
 import { count, visibleLine } from '../text.js'
 import { pollUntil } from '../time/poll.js'
@@ -93,12 +93,12 @@ const trialStartCommand = (
   version: string,
 ): readonly string[] => {
   const { name, clientUrl } = member
-  const given = settingOn(observed, 'election-timeout') ?? ''
+  const given = nextStartValue(observed, 'election-timeout') ?? ''
   const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000
   return [
     programs.etcd,
     `--name=${name}`,
-    `--listen-peer-urls=${(observed.adopted && settingOn(observed, 'listen-peer-urls')) || listenPeerUrls(member)}`,
+    `--listen-peer-urls=${(observed.adopted && nextStartValue(observed, 'listen-peer-urls')) || listenPeerUrls(member)}`,
     `--advertise-client-urls=${clientUrl}`,
     // A host may reach the others from any of its addresses.
     `--${compareMinors(version, '3.6.0') < 0 ? 'experimental-' : ''}peer-skip-client-san-verification`,

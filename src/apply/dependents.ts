@@ -1,6 +1,6 @@
 /** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
 import { shell } from '../advised-command.js'
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import { DEPENDENTS_DOWN } from '../engine/end-of-turn.js'
 import type { Engine } from '../engine/engine.js'
 import { thenRunAgain } from '../engine/stop.js'

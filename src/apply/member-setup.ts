@@ -1,6 +1,6 @@
 /** Prepares the host of a joining member in another tool's layout. Each part may run again. */
 import { firstStartPaths } from '../cluster/facts/paths.js'
-import { folderOf } from '../cluster/places.js'
+import { parentOf } from '../cluster/paths.js'
 import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
 import { Failure, RETRY } from '../failure.js'
 import { describePaths, type EntryToPut, putEntries, reloadUnits } from '../host/entries.js'
@@ -73,7 +73,7 @@ const writeFirstStartFiles = (
 const programCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
     kind: 'program',
-    path: tool === 'etcd' ? program : `${folderOf(program)}/${tool}`,
+    path: tool === 'etcd' ? program : `${parentOf(program)}/${tool}`,
     source: `${layout.binDir}/${tool}`,
     mode: '755',
     owner: 'root',

@@ -1,4 +1,4 @@
-import { overridePaths, tlsFilePaths } from '../cluster/places.js'
+import { overridePaths, tlsFilePaths } from '../cluster/paths.js'
 import { errorSentence } from '../failure.js'
 import { recordLoadedFiles } from '../host/loaded.js'
 import type { Site } from '../host/site.js'

@@ -1,5 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
-import { toolPath } from '../cluster/places.js'
+import { toolPath } from '../cluster/paths.js'
 import { timeForBytes } from '../cluster/sizes.js'
 import { ensureDirectories } from '../host/files.js'
 import { activateRelease, releaseInstalled, releasePath, uploadArchive } from '../host/release.js'

@@ -1,6 +1,6 @@
 /** The part of a restore's source that writes to hosts. A plan only delivers to a scratch directory. */
 import type { ChosenSnapshot } from '../cluster/data/snapshots.js'
-import { folderOf } from '../cluster/places.js'
+import { parentOf } from '../cluster/paths.js'
 import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'
 import type { HostSession } from '../ssh/port.js'
 import { formatByteProgress } from '../time/format.js'
@@ -26,6 +26,6 @@ export const makeSnapshotSource = (
   return {
     snapshot,
     deliver: (to) => deliverSnapshot(snapshot, to, readWithProgress).finally(() => live.clear()),
-    protect: async () => holder && protectSnapshot(holder, folderOf(snapshot.path), snapshot.name),
+    protect: async () => holder && protectSnapshot(holder, parentOf(snapshot.path), snapshot.name),
   }
 }

@@ -9,7 +9,7 @@ import {
   withoutQuotedRecord,
 } from '../cluster/data/snapshots.js'
 import type { SnapshotPolicy } from '../cluster/desired.js'
-import { folderOf } from '../cluster/places.js'
+import { parentOf } from '../cluster/paths.js'
 import { spaceForSnapshot, timeForBytes } from '../cluster/sizes.js'
 import type { Answer, HashKvEntry, StatusEntry } from '../cluster/status/answers.js'
 import { compareMinors } from '../cluster/version.js'
@@ -228,7 +228,7 @@ export const requireSnapshotMatchesMember = async (
     'the snapshot does not match the data of its member',
     age.wrong,
     retryAfter(
-      `check whether another program writes to ${folderOf(folderOf(saved))} or has replaced etcdctl on that host`,
+      `check whether another program writes to ${parentOf(parentOf(saved))} or has replaced etcdctl on that host`,
     ),
   )
 }

@@ -10,38 +10,38 @@ export const LOOPBACK = '127.0.0.1'
 export const EVERY_ADDRESS = '0.0.0.0'
 
 /** An IPv6 address needs brackets in a URL. */
-export const inUrl = (address: string): string => (address.includes(':') ? `[${address}]` : address)
+export const urlHost = (address: string): string => (address.includes(':') ? `[${address}]` : address)
 
 /** Returns a URL of the form `SCHEME://HOST:PORT` with another address. */
 export const withAddress = (url: string, address: string): string =>
-  `${url.slice(0, url.indexOf('//'))}//${inUrl(address)}${url.slice(url.lastIndexOf(':'))}`
+  `${url.slice(0, url.indexOf('//'))}//${urlHost(address)}${url.slice(url.lastIndexOf(':'))}`
 
 export const peerAddressOf = ({ peerUrl }: Pick<Member, 'peerUrl'>): string => bareHost(urlHostname(peerUrl))
 
 /** Returns the address to bind for an advertised one. etcd binds no name but localhost (embed/config.go). */
-const bindable = (address: string): string =>
+const bindAddressFor = (address: string): string =>
   isIpAddress(address) || address === 'localhost' ? address : EVERY_ADDRESS
 
-/** Returns those of `listen=` and `peer=` that say something else than their defaults. */
-export const unusualAddresses = ({ address, listen, peer }: Addressing): Omit<Addressing, 'address'> => ({
-  ...(listen && listen.join() !== bindable(address) && { listen }),
+/** Returns `listen=` and `peer=` if they differ from their defaults. */
+export const nonDefaultAddresses = ({ address, listen, peer }: Addressing): Omit<Addressing, 'address'> => ({
+  ...(listen && listen.join() !== bindAddressFor(address) && { listen }),
   ...(peer !== undefined && peer !== address && { peer }),
 })
 
-/** Returns the words of a line of `hosts` for a member's unusual addresses; empty if it has none. */
-export const addressWords = (member: Addressing): string => {
-  const { listen, peer } = unusualAddresses(member)
+/** Formats `listen=` and `peer=` for a line of `hosts`. Empty if both have their defaults. */
+export const formatAddressOptions = (member: Addressing): string => {
+  const { listen, peer } = nonDefaultAddresses(member)
   return [listen ? `listen=${listen.join('+')}` : [], peer ? `peer=${peer}` : []].flat().join(' ')
 }
 
-export const hasAddressWords = ({ listen, peer }: Addressing): boolean => (listen ?? peer) !== undefined
+export const hasAddressOptions = ({ listen, peer }: Addressing): boolean => (listen ?? peer) !== undefined
 
 /**
  * Returns the address at which a member listens in place of the advertised one, as behind NAT; undefined if
  * it binds the advertised one itself.
  */
-export const standInAddress = (member: Addressing): string | undefined => {
-  const { listen } = unusualAddresses(member)
+export const substituteAddress = (member: Addressing): string | undefined => {
+  const { listen } = nonDefaultAddresses(member)
   if (listen === undefined || listen.includes(member.address)) return undefined
   return listen.find((address) => !isLoopbackAddress(address))
 }
@@ -49,23 +49,27 @@ export const standInAddress = (member: Addressing): string | undefined => {
 export const isLoopbackAddress = (address: string): boolean =>
   address === 'localhost' || address === '::1' || (isIpAddress(address) && address.startsWith('127.'))
 
-/** Returns the one address of its host that stands for a member's advertised one, where that is known. */
+/** Returns the address on a member's host that corresponds to its advertised address, if that is known. */
 export const localAddress = (member: Addressing): string => {
-  const standIn = standInAddress(member)
-  return standIn === undefined || standIn === EVERY_ADDRESS ? member.address : standIn
+  const substitute = substituteAddress(member)
+  return substitute === undefined || substitute === EVERY_ADDRESS ? member.address : substitute
 }
 
 /**
- * Returns the addresses that a member binds in this action's layout. One that does not bind its advertised
- * address also binds loopback: its own host asks it there, whatever becomes of the others.
+ * Returns the addresses that a member binds in etcd-deploy's layout. A member that does not bind its
+ * advertised address also binds loopback, so that its own host can query it even if the other addresses
+ * change.
  */
 export const bindAddresses = (member: Addressing): Record<'client' | 'peer', readonly string[]> => {
-  const { listen = [bindable(member.address)], peer } = unusualAddresses(member)
-  const standIn = standInAddress(member)
-  const more = standIn === undefined || standIn === EVERY_ADDRESS ? [] : [LOOPBACK]
+  const { listen = [bindAddressFor(member.address)], peer } = nonDefaultAddresses(member)
+  const substitute = substituteAddress(member)
+  const loopback = substitute === undefined || substitute === EVERY_ADDRESS ? [] : [LOOPBACK]
   return {
-    client: [...new Set([...listen, ...more])],
-    peer: peer === undefined ? [standIn ?? bindable(member.address), ...more] : [bindable(peer)],
+    client: [...new Set([...listen, ...loopback])],
+    peer:
+      peer === undefined
+        ? [substitute ?? bindAddressFor(member.address), ...loopback]
+        : [bindAddressFor(peer)],
   }
 }
 
@@ -75,21 +79,21 @@ export const localUrl = (member: Addressing, url: string): string =>
     ? withAddress(url, localAddress(member))
     : url
 
-/** Returns all addresses by which clients reach a member, and peers reach it or see it. */
+/** Returns every address at which clients or peers reach a member, or from which it connects to peers. */
 export const allAddressesOf = (member: Addressing & Pick<Member, 'sources'>): readonly string[] => {
   const { address, listen = [], peer = address, sources = [] } = member
   return [...new Set([address, ...listen, peer, ...sources])].filter((one) => one !== EVERY_ADDRESS)
 }
 
-/** Returns the way at which its own host reaches a member that does not bind its advertised address. */
+/** If a member does not bind its advertised address, returns the one that its own host must use instead. */
 export const detoursTo = (member: Addressing): Pick<Member, 'detours'> => {
-  const standIn = standInAddress(member)
-  if (standIn === undefined) return {}
-  return { detours: [{ to: member.address, via: standIn === EVERY_ADDRESS ? LOOPBACK : standIn }] }
+  const substitute = substituteAddress(member)
+  if (substitute === undefined) return {}
+  return { detours: [{ to: member.address, via: substitute === EVERY_ADDRESS ? LOOPBACK : substitute }] }
 }
 
 /** Returns the address to which a member's host connects in order to reach `address`. */
-export const throughDetours = (detours: Member['detours'], address: string): string =>
+export const applyDetours = (detours: Member['detours'], address: string): string =>
   detours?.find(({ to }) => to === address)?.via ?? address
 
 /** What a host says of its network. */

@@ -1,15 +1,15 @@
 import { count } from '../text.js'
 import type { DeclaredUser } from './auth/users.js'
-import type { DestroyAsked, RestoreAsked } from './data/snapshots.js'
+import type { DestroyRequest, RestoreRequest } from './data/snapshots.js'
 import { type Member, type SshTarget, portOf } from './member.js'
-import type { Asked } from './operations.js'
-import type { RebootAsked } from './roll/restarts.js'
+import type { OperationAndMode } from './operations.js'
+import type { RebootRequest } from './roll/restarts.js'
 
 export type CertificateMode = 'per-member' | 'shared'
 export type CertificateKey = 'rsa-2048' | 'rsa-3072' | 'rsa-4096' | 'ecdsa-p256' | 'ecdsa-p384'
 
 /** A client that gets its own key and certificate. */
-export interface ClientAsked {
+export interface RequestedClient {
   /** The CN of its certificate, unless it logs in with a password. */
   readonly name: string
   /** Its certificate has no CN, which the JSON gateway would reject once authentication is on. */
@@ -24,7 +24,7 @@ export interface DesiredCertificates {
   /** How far a change of the CA goes; absent: `pause`. */
   readonly rotation?: 'pause' | 'finish'
   /** Absent: none. */
-  readonly clients?: readonly ClientAsked[]
+  readonly clients?: readonly RequestedClient[]
   /** The CA in `caPem` that signs members' certificates; absent without `ca-key`. */
   readonly issuerPem?: string
   readonly mode: CertificateMode
@@ -46,7 +46,7 @@ export interface EtcdFlag {
 }
 
 /** The settings that a member has from another tool's unit, and keeps in ours. */
-export interface Inherited {
+export interface InheritedSettings {
   /** They replace our tuning values as a whole, and `etcd-args` overrides each. */
   readonly flags: readonly EtcdFlag[]
   /** The flags for listening and advertising, with placeholders for its own address and port. */
@@ -55,12 +55,12 @@ export interface Inherited {
   readonly lines: readonly string[]
 }
 
-/** Returns the value that counts if a flag is given several times. */
+/** Returns the value that takes effect if a flag is given several times. */
 export const lastFlag = (flags: readonly EtcdFlag[], name: string): string | undefined =>
   flags.findLast((flag) => flag.name === name)?.value
 
 /** Returns each member's value of a flag: from `etcd-args`, or else kept from another tool's unit. */
-export const valuesAskedFor = (
+export const requestedFlagValues = (
   { args, inherited }: Pick<Desired['etcd'], 'args' | 'inherited'>,
   flag: string,
 ): readonly string[] =>
@@ -84,11 +84,11 @@ export interface Layout {
    * The places that another tool chose, which replace our rules. `binDir` is then a folder of ours that holds
    * the releases which we installed, and `walDir` is the log's own folder.
    */
-  readonly adopted?: AdoptedPlaces
+  readonly adopted?: AdoptedPaths
 }
 
 /** The values that the inputs set. The others are left out, and may be found on the hosts. */
-export interface GivenPlaces extends Partial<Layout> {
+export interface GivenPaths extends Partial<Layout> {
   readonly clientPort?: number
   readonly peerPort?: number
 }
@@ -109,7 +109,7 @@ export interface AdoptedFile {
 }
 
 /** The places of a member that another tool has set up, and that keeps that tool's unit. */
-export interface AdoptedPlaces {
+export interface AdoptedPaths {
   /** The etcd that its next start runs: the other tool's, or the one in `binDir`. */
   readonly program: string
   readonly files: Readonly<Record<FileRole | 'peerCa', AdoptedFile>>
@@ -157,7 +157,7 @@ export interface DesiredEtcd {
   /** Empty if `cluster-token` is not set. A `Target` has the token that was found or generated. */
   readonly clusterToken: string
   /** Absent unless the members came from another tool. */
-  readonly inherited?: readonly (Inherited & { readonly member: string })[]
+  readonly inherited?: readonly (InheritedSettings & { readonly member: string })[]
   /** The port of loopback at which this action reads metrics; absent: 2381. */
   readonly metricsPort?: number
   /** The peer port admits only the members' common name, unless `etcd-args` says whom it admits. */
@@ -186,7 +186,7 @@ export interface HealthPolicy {
 }
 
 /** How members of a running cluster are changed, one at a time. */
-export interface RollSettings {
+export interface RolloutSettings {
   /** A restart may stop writes: with one or two voters there is no other way. */
   readonly allowDowntime: boolean
   /** How long each member must stay healthy before the next one is touched, milliseconds; 0: not at all. */
@@ -243,7 +243,7 @@ export interface ForceNewCluster {
   readonly gone: readonly string[]
 }
 
-/** The inputs that describe where and how members live. If one is left out, a cluster keeps what it has. */
+/** The inputs for which an existing cluster keeps its current value if they are omitted. */
 export const KEPT_INPUTS = [
   'bin-dir',
   'ca-dir',
@@ -264,12 +264,12 @@ export const KEPT_INPUTS = [
 
 export type KeptInput = (typeof KEPT_INPUTS)[number]
 
-/** Checks whether a person has set an input. Otherwise its value is a default, or was found on the hosts. */
+/** Checks whether the user has set an input. Otherwise its value is a default, or was read from the hosts. */
 export const isGiven = ({ leftOut = [] }: Pick<Desired, 'leftOut'>, input: KeptInput): boolean =>
   !leftOut.includes(input)
 
-/** Everything the inputs ask for, frozen, without a single secret: it may be printed. */
-export interface Desired extends Asked {
+/** The desired state that the inputs describe. It is immutable and has no secrets, so it may be printed. */
+export interface Desired extends OperationAndMode {
   /** The members that the cluster must have. */
   readonly members: readonly Member[]
   /** The members marked to leave. Their hosts are logged in to. */
@@ -283,11 +283,11 @@ export interface Desired extends Asked {
   /** Absent: no cluster is forced. */
   readonly force?: ForceNewCluster
   /** Only a restore has it. */
-  readonly restore?: RestoreAsked
+  readonly restore?: RestoreRequest
   /** Only `reboot` has it. */
-  readonly reboot?: RebootAsked
+  readonly reboot?: RebootRequest
   /** Only `destroy` has it. */
-  readonly destroy?: DestroyAsked
+  readonly destroy?: DestroyRequest
   /** Keys of the v2 API may become unreachable; absent: a run that would do that is refused. */
   readonly allowV2Loss?: true
   /** A deploy may take the cluster back by one minor version; absent: a run that would is refused. */
@@ -323,11 +323,11 @@ export interface Desired extends Asked {
   /** The layouts of members that keep or get another tool's, by member name; absent if none does. */
   readonly layouts?: Readonly<Record<string, Layout>>
   /** The paths and ports that the inputs set, which `layouts` may contradict. Absent without `layouts`. */
-  readonly givenLayout?: GivenPlaces
+  readonly givenLayout?: GivenPaths
   readonly etcd: DesiredEtcd
   readonly certificates: DesiredCertificates
   readonly health: HealthPolicy
-  readonly roll: RollSettings
+  readonly roll: RolloutSettings
   readonly snapshot: SnapshotPolicy
   readonly defrag: DefragPolicy
   /** `deploy` refuses to do any other plan than the one with this digest; empty: any. */

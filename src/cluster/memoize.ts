@@ -1,5 +1,5 @@
-/** Wraps a function so that it runs once for each argument. */
-export const remembered = <K, V>(make: (key: K) => V): ((key: K) => V) => {
-  const made = new Map<K, V>()
-  return (key) => (made.has(key) ? made : made.set(key, make(key))).get(key) as V
+/** Wraps a function so that it runs only once for each argument. */
+export const memoize = <K, V>(compute: (key: K) => V): ((key: K) => V) => {
+  const cache = new Map<K, V>()
+  return (key) => (cache.has(key) ? cache : cache.set(key, compute(key))).get(key) as V
 }

@@ -2,11 +2,11 @@ import type { TurnMarker } from './roll/turn.js'
 import type { HostHistory } from './data/history.js'
 import type { AdoptedFile, Desired, Layout } from './desired.js'
 import type { EtcdStart, ForeignEtcdFact, DormantEtcdFact, UnexplainedData } from './facts/etcds.js'
-import type { ExposedFact, PlacedFile, DirectoryFact } from './facts/files.js'
-import type { AccountFact, HostOffers } from './facts/offers.js'
+import type { ExposedFact, FileAtPath, DirectoryFact } from './facts/files.js'
+import type { AccountFact, HostCapabilities } from './facts/capabilities.js'
 import type { PathFact } from './facts/paths.js'
 import type { ServiceFact, ProcessFact, BinaryFact, ListenerFact, EnvironmentFact } from './facts/service.js'
-import type { EtcdProcess, Discovery, FileRole } from './places.js'
+import type { EtcdProcess, Discovery, FileRole } from './paths.js'
 import type { RaftMembersSeen } from './status/raft-members.js'
 
 /** The result of a TLS handshake at a member's client URL, or at its peer URL if it serves no clients yet. */
@@ -84,7 +84,7 @@ export interface HostObserved extends HostHistory {
   /** `uname -m`. */
   readonly machine: string
   /** Absent if it was not read. */
-  readonly offers?: HostOffers
+  readonly offers?: HostCapabilities
   /**
    * Host clock minus runner clock, milliseconds, and how far off that estimate may be (half the round trip).
    */
@@ -98,7 +98,7 @@ export interface HostObserved extends HostHistory {
     readonly etcdutl?: BinaryFact
   }
   /** etcd's TLS files, by role. */
-  readonly files: Readonly<Record<FileRole, PlacedFile | undefined>>
+  readonly files: Readonly<Record<FileRole, FileAtPath | undefined>>
   /** The paths of the API server's and the kubelet's certificates in `ca-dir`; absent if it has none. */
   readonly kubernetesCertificates?: readonly string[]
   readonly dataDir: DirectoryFact
@@ -210,13 +210,13 @@ export interface EtcdCandidate extends EtcdStart, Pick<Discovery, 'owner' | 'ser
 }
 
 /** A binary or TLS file that a running etcd may have. */
-export interface WantedFile {
-  /** `release` is an etcd that is asked for its version, and `text` is a file that is read whole. */
+export interface FileToCheck {
+  /** `release` is an etcd binary whose version is read, and `text` is a file that is read whole. */
   readonly kind: 'program' | 'release' | 'certificate' | 'key' | 'text'
   readonly path: string
 }
 
-export interface CheckedFile extends WantedFile, Pick<PlacedFile, 'obstacle'> {
+export interface CheckedFile extends FileToCheck, Pick<FileAtPath, 'obstacle'> {
   /** `unsafe` is a binary that another user could replace. */
   readonly state: 'ok' | 'missing' | 'unsafe'
   /** The certificates in the file, all of a `text`, or the digest and the version of a `release`. */
@@ -226,7 +226,7 @@ export interface CheckedFile extends WantedFile, Pick<PlacedFile, 'obstacle'> {
 }
 
 /** The files and the account with which systemd starts a service. */
-export interface FoundService {
+export interface DiscoveredService {
   readonly serviceName: string
   /** The unit, then all drop-ins in systemd's order. */
   readonly units: readonly UnitFile[]
@@ -235,7 +235,7 @@ export interface FoundService {
   readonly group: string
   readonly rights: EtcdProcess
   /** The start of its process in epoch seconds; absent if none runs. */
-  readonly born?: number
+  readonly startedAt?: number
 }
 
 /** The facts of an adopted member that replace those of the facts script. */

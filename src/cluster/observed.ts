@@ -179,8 +179,8 @@ export interface Observed {
   readonly source?: SourceCompared
 }
 
-/** Checks whether an earlier run has enabled a downgrade, and has not seen it to its end. */
-export const hasDowngradeNote = (hosts: readonly Pick<HostObserved, 'downgradeNote'>[]): boolean =>
+/** Checks whether an earlier run enabled a downgrade, and did not record that it ended. */
+export const hasDowngradeMarker = (hosts: readonly Pick<HostObserved, 'downgradeNote'>[]): boolean =>
   hosts.some(({ downgradeNote }) => downgradeNote)
 
 /** Names a cluster for messages: "cluster 8149bcdbc6aad324", or "a cluster of unknown id". */

@@ -1,5 +1,6 @@
 /**
- * The operations and their modes. Those that change hosts have `plan`, which only shows what would be done.
+ * The modes of each operation. Operations that change hosts have `plan`, which only prints what would be
+ * done.
  */
 export interface Modes {
   readonly deploy: 'plan' | 'do'
@@ -15,7 +16,7 @@ export interface Modes {
   readonly reboot: 'plan' | 'do'
   readonly snapshots: 'do'
   readonly restore: 'plan' | 'do'
-  /** Writes single keys into the running cluster. `restore` with the input `restore-keys` asks for it too. */
+  /** Writes single keys into the running cluster. `restore` with the input `restore-keys` selects it too. */
   readonly 'restore-keys': 'plan' | 'do'
   readonly destroy: 'plan' | 'do'
 }
@@ -27,7 +28,7 @@ export type Mode = Modes[Operation]
 export interface OperationNeeds {
   /** The hosts that must be reached: all, or as many as possible. */
   readonly hosts: 'all' | 'reachable'
-  /** True if it accepts `endpoints`, which are asked from the runner, instead of `hosts`. */
+  /** True if it accepts `endpoints`, which the runner queries directly, instead of `hosts`. */
   readonly endpoints: boolean
   /** True if it locks every host. Its plan takes no locks. */
   readonly locks: boolean
@@ -38,7 +39,7 @@ export interface OperationNeeds {
   /** True if its result reports whether hosts were changed. */
   readonly reportsChange: boolean
   /** True if it ends with a health verdict on every endpoint. */
-  readonly judgesHealth: boolean
+  readonly checksHealth: boolean
 }
 
 const HEALTH_CHECK: OperationNeeds = {
@@ -48,20 +49,20 @@ const HEALTH_CHECK: OperationNeeds = {
   ca: false,
   configuresMembers: false,
   reportsChange: false,
-  judgesHealth: true,
+  checksHealth: true,
 }
 
 export const isHealthCheck = (operation: Operation): boolean => OPERATIONS[operation] === HEALTH_CHECK
 
 /** An operation that takes each member out of service for a while, and configures none. */
-const IN_TURN: OperationNeeds = {
+const ROLLING_OPERATION: OperationNeeds = {
   hosts: 'all',
   endpoints: false,
   locks: true,
   ca: false,
   configuresMembers: false,
   reportsChange: true,
-  judgesHealth: true,
+  checksHealth: true,
 }
 
 export type RestartOperation = 'restart' | 'reboot'
@@ -77,11 +78,11 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     ca: true,
     configuresMembers: true,
     reportsChange: true,
-    judgesHealth: true,
+    checksHealth: true,
   },
   health: HEALTH_CHECK,
   status: HEALTH_CHECK,
-  diagnose: { ...HEALTH_CHECK, endpoints: false, judgesHealth: false },
+  diagnose: { ...HEALTH_CHECK, endpoints: false, checksHealth: false },
   // A backup matters even more when a member is down.
   backup: {
     hosts: 'reachable',
@@ -90,11 +91,11 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     ca: false,
     configuresMembers: false,
     reportsChange: false,
-    judgesHealth: false,
+    checksHealth: false,
   },
-  defrag: IN_TURN,
-  restart: IN_TURN,
-  reboot: IN_TURN,
+  defrag: ROLLING_OPERATION,
+  restart: ROLLING_OPERATION,
+  reboot: ROLLING_OPERATION,
   snapshots: {
     hosts: 'reachable',
     endpoints: false,
@@ -102,7 +103,7 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     ca: false,
     configuresMembers: false,
     reportsChange: false,
-    judgesHealth: false,
+    checksHealth: false,
   },
   restore: {
     hosts: 'all',
@@ -111,7 +112,7 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     ca: false,
     configuresMembers: true,
     reportsChange: true,
-    judgesHealth: true,
+    checksHealth: true,
   },
   'restore-keys': {
     hosts: 'reachable',
@@ -121,7 +122,7 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     configuresMembers: false,
     reportsChange: true,
     // It checks the health only if every member answered before.
-    judgesHealth: false,
+    checksHealth: false,
   },
   destroy: {
     hosts: 'all',
@@ -130,17 +131,17 @@ export const OPERATIONS: Readonly<Record<Operation, OperationNeeds>> = {
     ca: false,
     configuresMembers: false,
     reportsChange: true,
-    judgesHealth: false,
+    checksHealth: false,
   },
 }
 
-export interface Asked {
+export interface OperationAndMode {
   readonly operation: Operation
   readonly mode: Mode
 }
 
 /** The values of the input `operation`. Each names an operation and a mode, also in reports and messages. */
-export const OPERATION_WORDS = [
+export const OPERATION_VALUES = [
   'deploy',
   'plan',
   'health',
@@ -162,9 +163,9 @@ export const OPERATION_WORDS = [
   'destroy',
   'plan-destroy',
 ] as const
-export type OperationWord = (typeof OPERATION_WORDS)[number]
+export type OperationName = (typeof OPERATION_VALUES)[number]
 
-const WORDS: Readonly<Record<OperationWord, Asked>> = {
+const BY_NAME: Readonly<Record<OperationName, OperationAndMode>> = {
   deploy: { operation: 'deploy', mode: 'do' },
   plan: { operation: 'deploy', mode: 'plan' },
   health: { operation: 'health', mode: 'do' },
@@ -187,31 +188,31 @@ const WORDS: Readonly<Record<OperationWord, Asked>> = {
   'plan-destroy': { operation: 'destroy', mode: 'plan' },
 }
 
-export const isOperationWord = (text: string): text is OperationWord =>
-  OPERATION_WORDS.some((word) => word === text)
+export const isOperationName = (text: string): text is OperationName =>
+  OPERATION_VALUES.some((name) => name === text)
 
-export const operationAndMode = (word: OperationWord, hasRestoreKeys = false): Asked =>
-  hasRestoreKeys && WORDS[word].operation === 'restore'
-    ? { ...WORDS[word], operation: 'restore-keys' }
-    : WORDS[word]
+export const operationAndMode = (name: OperationName, hasRestoreKeys = false): OperationAndMode =>
+  hasRestoreKeys && BY_NAME[name].operation === 'restore'
+    ? { ...BY_NAME[name], operation: 'restore-keys' }
+    : BY_NAME[name]
 
-export const isPlanOnly = (word: OperationWord): boolean => WORDS[word].mode === 'plan'
+export const isPlanOnly = (name: OperationName): boolean => BY_NAME[name].mode === 'plan'
 
 /**
  * Checks whether an operation ends with a health check that fails the run if the cluster is unhealthy. True
  * also for `restore-keys`, although that skips the check if a member is down.
  */
-export const judgesHealth = (word: OperationWord): boolean =>
-  word === 'restore-keys' || (!isPlanOnly(word) && OPERATIONS[WORDS[word].operation].judgesHealth)
+export const checksHealth = (name: OperationName): boolean =>
+  name === 'restore-keys' || (!isPlanOnly(name) && OPERATIONS[BY_NAME[name].operation].checksHealth)
 
 /** Returns the value of the input `operation` for an operation and a mode. Throws Error if there is none. */
-export const operationWord = ({ operation, mode }: Asked): OperationWord => {
-  const word = OPERATION_WORDS.find(
-    (candidate) => WORDS[candidate].operation === operation && WORDS[candidate].mode === mode,
+export const operationName = ({ operation, mode }: OperationAndMode): OperationName => {
+  const name = OPERATION_VALUES.find(
+    (candidate) => BY_NAME[candidate].operation === operation && BY_NAME[candidate].mode === mode,
   )
-  if (word === undefined) throw new Error(`no word asks for ${operation}, to ${mode} it`)
-  return word
+  if (name === undefined) throw new Error(`no word asks for ${operation}, to ${mode} it`)
+  return name
 }
 
-export const operationNeeds = (asked: Asked | undefined): OperationNeeds | undefined =>
-  asked && OPERATIONS[asked.operation]
+export const operationNeeds = (requested: OperationAndMode | undefined): OperationNeeds | undefined =>
+  requested && OPERATIONS[requested.operation]

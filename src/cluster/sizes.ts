@@ -10,9 +10,7 @@ const SLOWEST_DISK = 4 * 1024 * 1024
 /** Returns a time limit in milliseconds for etcd to process a whole database of `dbSize` bytes. */
 export const timeForDatabase = (dbSize: number): number => timeForBytes(dbSize, SLOWEST_DISK)
 
-/**
- * Share of the quota from which no member is restarted: a roll writes, and etcd stops all writes at 100 %.
- */
+/** No member is restarted above this share of its quota: a rollout writes, and etcd stops writes at 100 %. */
 const MAX_QUOTA_SHARE = 0.8
 
 export const isNearQuota = (dbSize: number, quota: number): boolean =>
@@ -24,11 +22,11 @@ export const NEAR_QUOTA_ADVICE = {
   setsFlags: ['quota-backend-bytes'],
 }
 
-/** The unused share of a database from which on its space matters for the quota. */
-export const ANY_GAIN_SHARE = 0.1
+/** The smallest unused share of a database that is worth freeing to stay below the quota. */
+export const MIN_UNUSED_SHARE = 0.1
 
-/** A `defrag-threshold` that every such database reaches. */
-export const ANY_GAIN = `${100 * ANY_GAIN_SHARE}% 1MiB`
+/** The `defrag-threshold` that selects every database with that much unused space. */
+export const MIN_DEFRAG_THRESHOLD = `${100 * MIN_UNUSED_SHARE}% 1MiB`
 
 const MIB = 1024 * 1024
 
@@ -59,7 +57,7 @@ export const spaceForDefragment = (inUse: number): number => Math.ceil(inUse * 1
 /** Space to leave free after a snapshot: etcd keeps writing, and a full disk stops it. */
 const RESERVE_BYTES = 64 * 1024 * 1024
 
-/** Space that a scratch member needs on top of its database: two WAL segments of 64 MB, and some growth. */
+/** Space that a temporary etcd needs on top of its database: two WAL segments of 64 MB, and some growth. */
 const SCRATCH_BYTES = 160 * 1024 * 1024
 
 export const spaceForScratch = (size: number): number => size + SCRATCH_BYTES

@@ -1,4 +1,4 @@
-/** What one step of a run is heading for. Only the planner makes a target; the inputs are `Desired`. */
+/** The state that one step must reach. Only the planner creates a `Target`; the inputs are `Desired`. */
 import type { Desired, DesiredCertificates, DesiredEtcd, DesiredRelease, EtcdFlag } from './desired.js'
 
 /**
@@ -40,8 +40,8 @@ export interface TargetEtcd extends DesiredEtcd {
 }
 
 /**
- * A state on the way to the inputs. It has a value for every input that is not set, and its members, release
- * and CA may differ from those that were asked for.
+ * An intermediate or final state of a run. It has a value for every input that is not set, and its members,
+ * release and CA may differ from the requested ones.
  */
 export interface TargetState extends Desired {
   readonly release: TargetRelease
@@ -52,7 +52,7 @@ export interface TargetState extends Desired {
 }
 
 export interface Target extends TargetState {
-  /** The stops that follow on an upgrade path or in a change of the CA, in order. */
+  /** The intermediate targets that follow in a multi-step upgrade or a CA rotation, in order. */
   readonly waypoints: readonly TargetState[]
   /** True if reaching this target completes the run. Otherwise the hosts are observed again afterwards. */
   readonly isFinal: boolean

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { OPERATION_WORDS, isOperationWord } from '../cluster/operations.js'
+import { OPERATION_VALUES, isOperationName } from '../cluster/operations.js'
 import {
   type GivenFlags,
   CLUSTER_NAME,
@@ -73,7 +73,7 @@ export const INIT_FLAGS = {
 /** Commands that are not operations. */
 export const OTHER_WORDS = ['init', 'etcdctl', 'replay', 'completion', 'help', 'version'] as const
 
-export const COMMANDS: readonly string[] = [...OPERATION_WORDS, ...FLEET_WORDS, ...OTHER_WORDS]
+export const COMMANDS: readonly string[] = [...OPERATION_VALUES, ...FLEET_WORDS, ...OTHER_WORDS]
 
 export const INPUT_FLAGS: readonly string[] = INPUT_NAMES
 
@@ -118,7 +118,7 @@ export const parseProgramArguments = (words: readonly string[]): CommandLine => 
   }
   const [first = '', second = ''] = words
   const asksFor = commandNamed(first, words)
-  const hasOperation = isOperationWord(first) || isFleetWord(first)
+  const hasOperation = isOperationName(first) || isFleetWord(first)
   const takesInputs = hasOperation || asksFor === 'init'
   const takesArgument = asksFor !== 'run' && !first.startsWith('-')
   const hasCluster = takesInputs && namesCluster(second)
@@ -203,7 +203,7 @@ const commandArgument = (asksFor: CommandLine['asksFor'], first: string, second:
     return (
       COMMAND_ALIASES.get(first) ??
       closestWord(first, COMMANDS) ??
-      (isOperationWord(second) ? `${second} CLUSTER` : '')
+      (isOperationName(second) ? `${second} CLUSTER` : '')
     )
   return asksFor === 'run' || second.startsWith('-') ? '' : second
 }
@@ -212,7 +212,7 @@ const commandNamed = (first: string, words: readonly string[]): CommandLine['ask
   const command = OTHER_WORDS.find((word) => word === first)
   if (command !== undefined) return command
   if (words.length === 1 && ['--version', '-v', '-V'].includes(first)) return 'version'
-  return words.length === 0 || first.startsWith('-') || isOperationWord(first) || isFleetWord(first)
+  return words.length === 0 || first.startsWith('-') || isOperationName(first) || isFleetWord(first)
     ? 'run'
     : 'unknown'
 }

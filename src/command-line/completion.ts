@@ -1,5 +1,5 @@
 /** The scripts with which shells complete a command line. */
-import { OPERATION_WORDS } from '../cluster/operations.js'
+import { OPERATION_VALUES } from '../cluster/operations.js'
 import { type CliOption, INIT_OPTIONS, INPUT_OPTIONS, optionSummary, OWN_OPTIONS } from './options.js'
 import { COMMANDS, INPUT_FLAGS, SWITCHES } from './arguments.js'
 
@@ -15,7 +15,7 @@ export const CLUSTER_NAMES = 'clusters'
 const ASK_FOR_NAMES = `etcd-deploy completion ${CLUSTER_NAMES} 2>/dev/null`
 
 /** The first words after which a cluster's name may stand. */
-const BEFORE_CLUSTER = [...OPERATION_WORDS, 'etcdctl'].join(' ')
+const BEFORE_CLUSTER = [...OPERATION_VALUES, 'etcdctl'].join(' ')
 
 const HELP_WORDS = [...new Set([...COMMANDS, 'inputs', 'outputs', ...INPUT_FLAGS])].join(' ')
 
@@ -27,7 +27,7 @@ export const completionScript = (shell: string): string | undefined =>
 
 const OPTIONS: readonly CliOption[] = [
   ...INPUT_OPTIONS.map((option) =>
-    option.name === 'operation' ? { ...option, type: OPERATION_WORDS } : option,
+    option.name === 'operation' ? { ...option, type: OPERATION_VALUES } : option,
   ),
   ...[...SWITCHES].map((name) => ({
     name: `no-${name}`,

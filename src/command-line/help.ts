@@ -1,10 +1,10 @@
 import {
-  isOperationWord,
+  isOperationName,
   isPlanOnly,
   type Operation,
   operationAndMode,
-  type OperationWord,
-  OPERATION_WORDS,
+  type OperationName,
+  OPERATION_VALUES,
 } from '../cluster/operations.js'
 import action from '../inputs/action.json'
 import { closestWord, INPUT_NAMES, type InputName, variableOf } from '../inputs/table.js'
@@ -111,10 +111,10 @@ const mainHelp = (): string =>
     ],
   )
 
-const operationHelp = (word: OperationWord): string => {
+const operationHelp = (word: OperationName): string => {
   const { operation } = operationAndMode(word)
   const { does, examples } = ENTRIES[operation]
-  const plan = OPERATION_WORDS.find(
+  const plan = OPERATION_VALUES.find(
     (other) => isPlanOnly(other) && operationAndMode(other).operation === operation,
   )
   const { featured, others } = inputsUsedBy(word)
@@ -190,7 +190,7 @@ const inputsHelp = (): string =>
   )
 
 const inputHelp = (input: CliOption): string => {
-  const users = OPERATION_WORDS.filter((word) =>
+  const users = OPERATION_VALUES.filter((word) =>
     Object.values(inputsUsedBy(word)).flat().includes(input.name),
   )
   const usedBy = users.length === 0 ? '' : ` Used by ${users.join(', ')}.`
@@ -380,11 +380,11 @@ const TOPICS: ReadonlyMap<string, () => string> = new Map([
 ])
 
 const helpAbout = (about: string): Answer => {
-  if (isOperationWord(about)) return successAnswer(operationHelp(about))
+  if (isOperationName(about)) return successAnswer(operationHelp(about))
   const input = INPUT_OPTIONS.find(({ name }) => name === about)
   const text = TOPICS.get(about)?.() ?? (input && inputHelp(input))
   if (text !== undefined) return successAnswer(text)
-  const suggestion = closestWord(about, [...OPERATION_WORDS, ...TOPICS.keys(), ...INPUT_NAMES])
+  const suggestion = closestWord(about, [...OPERATION_VALUES, ...TOPICS.keys(), ...INPUT_NAMES])
   return usageError('Unknown help topic.', suggestOrList(suggestion))
 }
 

@@ -1,4 +1,4 @@
-import { operationAndMode, type OperationWord } from '../cluster/operations.js'
+import { operationAndMode, type OperationName } from '../cluster/operations.js'
 import { type InputName, inputsWhere, specOf } from '../inputs/table.js'
 
 export interface InputsUsed {
@@ -9,7 +9,7 @@ export interface InputsUsed {
 }
 
 /** Returns the inputs that an operation uses, in the order of action.yml. */
-export const inputsUsedBy = (word: OperationWord): InputsUsed => {
+export const inputsUsedBy = (word: OperationName): InputsUsed => {
   const { operation, mode } = operationAndMode(word)
   // A plan shows the digest that the operation itself then expects.
   const names = inputsWhere(({ usedBy }) => usedBy.includes(operation)).filter(

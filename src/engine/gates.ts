@@ -2,7 +2,7 @@ import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
 import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll/phase.js'
 import { isNearQuota, shortSize } from '../cluster/sizes.js'
-import type { MendsLinks } from '../cluster/status/peer-links.js'
+import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import {
   type ClusterView,
@@ -156,12 +156,13 @@ const isMissingLinkExcused = (
 const pendingLinkRepair = (
   { name: of }: MemberView,
   { members, done }: LinkRequirements,
-): MendsLinks | undefined =>
+): LinksFixedByRestart | undefined =>
   done.includes(of) ? undefined : linksRepairedBy(members.find(({ name }) => name === of))
 
 /** As in the plan, a member that was down is expected to come back with its outgoing connections. */
-export const linksRepairedBy = (member: RollTask['members'][number] | undefined): MendsLinks | undefined =>
-  member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined)
+export const linksRepairedBy = (
+  member: RollTask['members'][number] | undefined,
+): LinksFixedByRestart | undefined => member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined)
 
 const someoneReachesQuorum = (up: readonly MemberView[], want: LinkRequirements): boolean => {
   const voters = voterNames(want)

@@ -1,5 +1,5 @@
 import { JOINED_ENTRY } from '../cluster/roll/history.js'
-import type { RollPhase } from '../cluster/roll/phase.js'
+import type { RolloutPhase } from '../cluster/roll/phase.js'
 import { timeForDatabase } from '../cluster/sizes.js'
 import { errorSentence } from '../failure.js'
 import { defineEngine, ROLL_RULES } from './engine.js'
@@ -31,7 +31,7 @@ import {
 } from './work.js'
 
 export interface RetriedRequest<T> {
-  readonly phase: RollPhase
+  readonly phase: RolloutPhase
   /** The message if the request keeps failing. */
   readonly what: string
   /** The state of the cluster in that case. */

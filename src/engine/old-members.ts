@@ -1,4 +1,4 @@
-import { canLoseMembers, OLD_MEMBERS_STEP } from '../cluster/status/raft-members.js'
+import { canLoseMembers, OUTDATED_LIST_STEP } from '../cluster/status/raft-members.js'
 import { RollFailure, rollFailure } from './stop.js'
 import { findMember, restartsMembers } from './view.js'
 import { observe, type EngineState } from './work.js'
@@ -20,7 +20,7 @@ export const withMembershipCheck = async (
       error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member))
     if (!clause) throw error
     const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ')
-    throw error.withFacts({ why, ...OLD_MEMBERS_STEP })
+    throw error.withFacts({ why, ...OUTDATED_LIST_STEP })
   }
   const clause = await describeOldMembership(work, member)
   if (clause === undefined) return
@@ -29,7 +29,7 @@ export const withMembershipCheck = async (
     member,
     why: `it ${clause}`,
     state: 'it is running, and no other member is restarted until this is fixed',
-    ...OLD_MEMBERS_STEP,
+    ...OUTDATED_LIST_STEP,
   })
 }
 

@@ -5,14 +5,14 @@
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 
-import type { RolledChange } from '../cluster/roll/history.js'
-import type { ClusterCondition, MemberCondition, PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
+import type { RolloutChange } from '../cluster/roll/history.js'
+import type { ClusterCondition, MemberCondition, PhaseSpan, RolloutPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
-import type { TurnAct, UnfinishedTurn } from '../cluster/roll/turn.js'
+import type { TurnAction, UnfinishedTurn } from '../cluster/roll/turn.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { AlarmEntry, StatusEntry, MemberListed } from '../cluster/status/answers.js'
 import type { DataCompared, HashPace } from '../cluster/status/divergence.js'
-import type { MendsLinks } from '../cluster/status/peer-links.js'
+import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { ExitReason } from '../etcd/exit-reason.js'
 import type { NextStep } from '../failure.js'
 import type { MemberSignals } from '../health/signals.js'
@@ -269,7 +269,7 @@ export interface RollTask {
      */
     readonly unconfirmed?: boolean
     /** What its restart changes, for the journal. */
-    readonly changes?: readonly RolledChange[]
+    readonly changes?: readonly RolloutChange[]
     /** Set if an earlier run has changed it. The plan has judged its crashes up to this process. */
     readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
     /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
@@ -277,7 +277,7 @@ export interface RollTask {
     /** True if the plan saw it down. Its change is then a repair, even if it serves by now. */
     readonly wasDown?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
-    readonly mendsLinks?: MendsLinks | undefined
+    readonly mendsLinks?: LinksFixedByRestart | undefined
     /** Its unconfirmed change may be the one that gave its peer port TLS. */
     readonly gotPeerTls?: boolean
     /** Set if its restart changes its peer URL, which the member list must follow. */
@@ -292,7 +292,7 @@ export interface RollTask {
     readonly isOld?: true
   }[]
   /** The kind of change; default `roll`. `renew` replaces keys and certificates without a restart. */
-  readonly act?: TurnAct | 'renew'
+  readonly act?: TurnAction | 'renew'
   /** The IDs of members that the plan has left out, such as a learner. The member list may have them. */
   readonly leftOut?: readonly string[]
   /** Members that this run has already reverted because an earlier run left them unconfirmed. */
@@ -357,7 +357,7 @@ export const refusalFacts = (
 /** Observer of a roll in progress. Its methods must not throw or influence the roll. */
 export interface RollListener {
   /** Reports the start of a phase. `member` is empty for the cluster as a whole. */
-  began?(member: string, phase: RollPhase): void
+  began?(member: string, phase: RolloutPhase): void
   ended?(span: PhaseSpan): void
   looked?(view: ClusterView): void
   /** Reports what the current phase waits for; empty if the check passes and only has to keep passing. */
@@ -372,7 +372,7 @@ export interface RollListener {
 
 export interface CurrentPhase {
   readonly member: string
-  readonly phase: RollPhase
+  readonly phase: RolloutPhase
   readonly from: number
   verdict?: Verdict
 }

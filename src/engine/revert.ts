@@ -2,7 +2,7 @@
 // its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
 // the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
 
-import { ROLLED_BACK_ENTRY, ROLLED_ENTRY } from '../cluster/roll/history.js'
+import { ROLLED_BACK_ENTRY, ROLLOUT_ENTRY } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
 import { errorSentence, errorClause, withoutStop } from '../failure.js'
 import { formatDuration } from '../time/format.js'
@@ -360,7 +360,7 @@ const soakAndConfirm = async (
     })
   }
   const version = view && findMember(view, member)?.status?.version
-  const outcome = await confirmLeftover(work, pending, version && `${ROLLED_ENTRY} ${version}`)
+  const outcome = await confirmLeftover(work, pending, version && `${ROLLOUT_ENTRY} ${version}`)
   if (outcome === 'confirmed') await recordSoakPassed(work, member)
   return outcome
 }

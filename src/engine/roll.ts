@@ -1,5 +1,5 @@
 import { isPlainUrl } from '../cluster/member.js'
-import { rolledEntry } from '../cluster/roll/history.js'
+import { rolloutEntry } from '../cluster/roll/history.js'
 import { minorOf } from '../cluster/version.js'
 import { errorClause } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
@@ -204,7 +204,7 @@ const gateAndConfirm = async (
   // A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
   if (!isLast && !turn.sick.includes(member)) await revertIfRegressed(work, pending)
 
-  const done = rolledEntry(
+  const done = rolloutEntry(
     targetVersion(work, member),
     task.members.find(({ name }) => name === member)?.changes,
   )

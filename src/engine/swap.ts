@@ -1,7 +1,7 @@
 // The steps that a roll and a renewal share: start the revert timer, swap the files, and confirm them. What
 // happens between the swap and the confirmation is their own.
 
-import type { RollPhase } from '../cluster/roll/phase.js'
+import type { RolloutPhase } from '../cluster/roll/phase.js'
 import { errorClause } from '../failure.js'
 import { formatDuration } from '../time/format.js'
 import type { ClusterView } from './port.js'
@@ -74,7 +74,7 @@ export const armAndSwap = async (
 }
 
 interface Step<T> {
-  readonly phase: RollPhase
+  readonly phase: RolloutPhase
   /** The message if the call fails. */
   readonly what: string
   readonly call: () => Promise<T>

@@ -1,4 +1,4 @@
-import type { RollPhase } from '../cluster/roll/phase.js'
+import type { RolloutPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { Unchecked } from '../health/verdict.js'
@@ -369,7 +369,7 @@ export const unhealthyMembers = (
 export const enterPhase = (
   work: EngineState,
   member: string,
-  phase: RollPhase,
+  phase: RolloutPhase,
   at = work.driver.now(),
 ): void => {
   if (work.currentPhase?.member === member && work.currentPhase.phase === phase) return

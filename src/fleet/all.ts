@@ -2,11 +2,11 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import {
-  isOperationWord,
+  isOperationName,
   isPlanOnly,
   operationAndMode,
-  operationWord,
-  type OperationWord,
+  operationName,
+  type OperationName,
   OPERATIONS,
 } from '../cluster/operations.js'
 import { AT_TERMINAL, isStartedAtTerminal } from '../ci/port.js'
@@ -34,7 +34,7 @@ export interface AllJob extends FleetJob {
 const OF_ONE_CLUSTER = inputsWhere(({ oneCluster }) => oneCluster)
 
 /** An operation that may disrupt a cluster needs approval first, and stops at a failed wave. */
-const goesByWaves = (word: OperationWord): boolean =>
+const goesByWaves = (word: OperationName): boolean =>
   !isPlanOnly(word) && OPERATIONS[operationAndMode(word).operation].reportsChange
 
 const problemsWithAll = ({ source, commandLine, confirm }: AllJob): readonly InputProblem[] => {
@@ -43,7 +43,7 @@ const problemsWithAll = ({ source, commandLine, confirm }: AllJob): readonly Inp
   const problems = OF_ONE_CLUSTER.filter((name) => source.given.includes(name)).map((name) =>
     problem(source.variables[name] ?? name, 'is about one cluster, and cannot be used with --all'),
   )
-  if (!isOperationWord(word)) return [...problems, problem('operation', 'is unknown', 'status')]
+  if (!isOperationName(word)) return [...problems, problem('operation', 'is unknown', 'status')]
   if (NEVER_FOR_ALL.includes(operationAndMode(word).operation))
     problems.push(
       problem('--all', `cannot be used with ${word}; name one cluster`, `etcd-deploy ${word} staging`),
@@ -73,7 +73,7 @@ export const runForAll = async (job: AllJob): Promise<FleetEnd> => {
   const { ci, source, env, startedAt: now } = job
   const refusals = problemsWithAll(job)
   if (refusals.length > 0) requireNoProblems([...source.problems, ...refusals])
-  const word = source.read('operation') as OperationWord
+  const word = source.read('operation') as OperationName
   // For other operations, an error in one cluster's inputs fails only that cluster.
   const { file, clusters } = openFleet(job, (opened) =>
     goesByWaves(word) ? checkClusters(opened, { env, readFile: readTextFile, now }) : [],
@@ -109,11 +109,11 @@ const hasWork = ({ plan }: ReportSummary): boolean => plan !== undefined && plan
 /** Plans for all, asks once, and then carries out exactly those plans until a cluster fails. */
 const changeWaveByWave = async (
   fleet: Fleet,
-  word: OperationWord,
+  word: OperationName,
   clusters: readonly DescribedCluster[],
 ): Promise<void> => {
   const { ci, commandLine, confirm } = fleet.job
-  const planWord = operationWord({ ...operationAndMode(word), mode: 'plan' })
+  const planWord = operationName({ ...operationAndMode(word), mode: 'plan' })
   let failed = await runClusters(fleet, planWord, clusters)
   if (failed.length > 0) return ci.info(`Nothing was changed: there is no plan for ${someClusters(failed)}.`)
   const plans = new Map(fleet.summaries.map((summaries) => [summaries.cluster, summaries]))
@@ -137,13 +137,13 @@ const changeWaveByWave = async (
   }
 }
 
-const whyNotStarted = ({ launcher }: Fleet, word: OperationWord, failed: readonly string[]): string =>
+const whyNotStarted = ({ launcher }: Fleet, word: OperationName, failed: readonly string[]): string =>
   `${word} was not started, because ${launcher.isCancelled() ? 'the run was cancelled' : `it failed for ${someClusters(failed)}`}`
 
 /** Runs an operation for some clusters side by side. Returns those that failed, else those not started. */
 const runClusters = async (
   fleet: Fleet,
-  word: OperationWord,
+  word: OperationName,
   clusters: readonly DescribedCluster[],
   {
     approval,

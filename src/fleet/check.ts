@@ -1,6 +1,6 @@
 /** Checks all clusters of a file without a host and without secrets, and sorts them into waves. */
 import type { SshTarget } from '../cluster/member.js'
-import { remembered } from '../cluster/memoize.js'
+import { memoize } from '../cluster/memoize.js'
 import type { ClustersFile, DescribedCluster } from '../inputs/clusters-file.js'
 import { readPorts } from '../inputs/etcd.js'
 import { type Form, openForm, rejectMisplacedSecrets } from '../inputs/form.js'
@@ -60,12 +60,12 @@ export const checkClusters = (
   file: ClustersFile,
   { env, readFile, now, warn }: CheckSetting,
 ): InputProblem[] => {
-  const hostKeys = remembered(hostKeyChecker)
+  const hostKeys = memoize(hostKeyChecker)
   const options = {
     // The inputs of this run must not hide an error in the file.
     env: Object.fromEntries(Object.entries(env).filter(([name]) => NEEDED_VARIABLE.test(name))),
     plugin: false,
-    readFile: remembered(readFile),
+    readFile: memoize(readFile),
     file,
   }
   const owners = new Map<string, DescribedCluster>()

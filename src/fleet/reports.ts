@@ -1,7 +1,7 @@
 /** Reads the JSON reports of other runs. They are foreign text: no field is trusted to have its type. */
 import { opendirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { isOperationWord, operationAndMode, OPERATIONS, type OperationWord } from '../cluster/operations.js'
+import { isOperationName, operationAndMode, OPERATIONS, type OperationName } from '../cluster/operations.js'
 import { Failure } from '../failure.js'
 import { decodeUtf8OrUtf16 } from '../inputs/source.js'
 import { REPORT_SCHEMA } from '../report/json.js'
@@ -10,7 +10,7 @@ import { visibleLine } from '../text.js'
 /** What one report tells about its cluster. Whatever it does not tell is undefined. Texts are one line. */
 export interface ReportSummary {
   readonly cluster: string
-  readonly operation: OperationWord
+  readonly operation: OperationName
   /** The start of its run, in milliseconds since 1970. */
   readonly at: number
   readonly runUrl: string | undefined
@@ -131,7 +131,7 @@ export const parseReportSummary = (text: string): ReportSummary | string => {
   const [cluster, operation] = [asLine(report['clusterName']), asLine(report['operation'])]
   const [at, failure] = [asTime(report['startedAt']), report['failure']]
   if (cluster === '') return 'it has no cluster name, because its run did not use a cluster file'
-  if (!isOperationWord(operation)) return 'its operation is unknown'
+  if (!isOperationName(operation)) return 'its operation is unknown'
   if (at === undefined) return 'it has no start time'
   if (failure !== null && asLine(failure) === '') return 'it has no valid failure field'
   const verdict = asRecord(report['verdict'])

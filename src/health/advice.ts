@@ -6,7 +6,7 @@ import {
   stepOnAuthenticationError,
 } from '../cluster/status/answers.js'
 import { DIVERGED_STEP } from '../cluster/status/divergence.js'
-import { OLD_MEMBERS_STEP } from '../cluster/status/raft-members.js'
+import { OUTDATED_LIST_STEP } from '../cluster/status/raft-members.js'
 import { type NextStep, runOf, joinSteps } from '../failure.js'
 import type { HealthStep } from './finding.js'
 import type { HealthKind } from './kind.js'
@@ -134,7 +134,7 @@ const rootCauseAdvice = ({ findings }: HealthVerdict): NextStep => {
 /** Returns advice on the most serious problem of an unhealthy verdict. */
 export const healthNextStep = (verdict: HealthVerdict, { askedFrom }: AdviceContext): NextStep => {
   if (verdict.divergence !== undefined) return DIVERGED_STEP
-  if (worksWithOldMembers(verdict)) return OLD_MEMBERS_STEP
+  if (worksWithOldMembers(verdict)) return OUTDATED_LIST_STEP
   const hasProblem = (kind: HealthKind): boolean => verdict.problems.some((problem) => problem.kind === kind)
   const alarms = raisedAlarms(verdict).map(({ alarm }) => alarm)
   const onLogin = stepOnAuthenticationError(problemTexts(verdict.problems).join('\n'))

@@ -2,7 +2,7 @@
  * Builds the result of `diagnose`: every finding of the health rules, and the causes that only the contents
  * of the database show.
  */
-import { ANY_GAIN, isNearQuota, shortSize } from '../cluster/sizes.js'
+import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../cluster/sizes.js'
 import { alarmAdvice } from '../cluster/status/alarms.js'
 import {
   type Cause,
@@ -10,7 +10,7 @@ import {
   type Diagnosis,
   type Examination,
   type MemberExamined,
-  type Naming,
+  type ClusterNaming,
   type PrefixUsage,
   RECOMMENDED_MS,
   SAMPLES_FOR_P99,
@@ -184,7 +184,7 @@ const lastCompactionAgoMs = (members: readonly MemberExamined[]): number =>
   Math.min(...members.map(({ compactedAgoMs = Infinity }) => compactedAgoMs))
 
 /** Kubernetes compacts by itself, so a recent compaction counts like auto-compaction. */
-const historyCause = (examination: Examination, database: DatabaseContents, naming: Naming): Cause => {
+const historyCause = (examination: Examination, database: DatabaseContents, naming: ClusterNaming): Cause => {
   const { members, alarms } = examination
   const isCompacted = members.some((one) => one.autoCompaction) || lastCompactionAgoMs(members) < HOUR_MS
   const [most] = database.prefixes.toSorted((a, b) => b.historyBytes - a.historyBytes)
@@ -192,7 +192,7 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   const compact = ['--', 'compact', String(database.revision), '--physical', '--command-timeout', '10m']
   const now = alarms.includes('NOSPACE')
     ? RECOVER
-    : `run ${commandFor(naming, 'etcdctl', compact)} to delete the history, and then ${commandFor(naming, 'defrag', ['--defrag-threshold', ANY_GAIN])}`
+    : `run ${commandFor(naming, 'etcdctl', compact)} to delete the history, and then ${commandFor(naming, 'defrag', ['--defrag-threshold', MIN_DEFRAG_THRESHOLD])}`
   return {
     kind: isCompacted ? 'long-history' : 'no-compaction',
     members: [],
@@ -207,7 +207,7 @@ const historyCause = (examination: Examination, database: DatabaseContents, nami
   }
 }
 
-const contentCauses = (examination: Examination, naming: Naming): readonly Cause[] => {
+const contentCauses = (examination: Examination, naming: ClusterNaming): readonly Cause[] => {
   const shares = sharesOfFile(examination)
   if (shares === undefined) return []
   const { database, source, live, history } = shares
@@ -238,7 +238,7 @@ const contentCauses = (examination: Examination, naming: Naming): readonly Cause
 }
 
 /** Finds leases that are granted and forgotten. A lease is without keys for a moment after each grant. */
-const leaseCauses = ({ database }: Examination, naming: Naming): readonly Cause[] => {
+const leaseCauses = ({ database }: Examination, naming: ClusterNaming): readonly Cause[] => {
   const { count: all = 0, withoutKeys = 0, longestTtlSeconds = 0 } = database?.leases ?? {}
   if (withoutKeys < Math.max(1000, all / 2)) return []
   return [
@@ -300,7 +300,7 @@ const examinationNotes = (
 export const findCauses = (
   examination: Examination,
   health: readonly HealthFinding[],
-  naming: Naming = {},
+  naming: ClusterNaming = {},
 ): Diagnosis => {
   const found = health.map(asCause)
   const roots = health.filter(({ isRootCause }) => isRootCause).map(asCause)

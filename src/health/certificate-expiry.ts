@@ -1,5 +1,5 @@
 /** When the certificates that the members use expire, and what renews them. */
-import type { MemberPems } from '../cluster/places.js'
+import type { MemberPems } from '../cluster/paths.js'
 import type { TargetCertificates } from '../cluster/target.js'
 import { runOf } from '../failure.js'
 import { certificatesIn, latestReissue } from '../pki/certificate.js'

@@ -4,12 +4,12 @@
  */
 import type { EtcdFlag } from '../cluster/desired.js'
 import type { LockHolder } from '../cluster/lock-holder.js'
-import type { MemberPems } from '../cluster/places.js'
+import type { MemberPems } from '../cluster/paths.js'
 import type { ClusterAnswers, Expectations } from '../cluster/status/answers.js'
 import type { ClientPortReach } from '../cluster/status/client-port.js'
 import type { DataCompared } from '../cluster/status/divergence.js'
 import type { PeerPortAttempt, PeerReport } from '../cluster/status/peer-links.js'
-import type { AtOdds } from '../cluster/status/raft-members.js'
+import type { RaftMismatch } from '../cluster/status/raft-members.js'
 import type { TargetCertificates } from '../cluster/target.js'
 import type { MetricsRead, RaftTimeouts } from '../etcd/api/vital-signs.js'
 import type { NextStep } from '../failure.js'
@@ -61,7 +61,7 @@ export interface DetailSignals {
   /** The timed reads, in the same order. They are repeated while one exceeds `max-latency`. */
   readonly reads?: readonly (ReadLatency | undefined)[] | undefined
   readonly data?: DataCompared | undefined
-  readonly atOdds?: readonly AtOdds[] | undefined
+  readonly atOdds?: readonly RaftMismatch[] | undefined
   /** The members for which `atOdds` has no evidence. */
   readonly raftUnknown?: readonly string[] | undefined
   readonly links?: readonly PeerReport[] | undefined

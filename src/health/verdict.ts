@@ -1,7 +1,7 @@
 import { groupBy } from '../cluster/group-by.js'
 import type { AlarmEntry, MemberListed, EndpointAnswers, StatusEntry } from '../cluster/status/answers.js'
 import type { Divergence } from '../cluster/status/divergence.js'
-import type { AtOdds } from '../cluster/status/raft-members.js'
+import type { RaftMismatch } from '../cluster/status/raft-members.js'
 import type { Cause } from '../failure.js'
 import { type HealthFinding, type ReportedFinding, type Symptom, withoutUnreportedFields } from './finding.js'
 import type { HealthKind } from './kind.js'
@@ -135,7 +135,7 @@ export interface RulesVerdict {
   /** Evidence that members hold different data; absent if none was found. */
   readonly divergence?: Divergence
   /** Members whose raft differs from the member list, now or after a restart; absent if none is known. */
-  readonly atOdds?: readonly AtOdds[]
+  readonly atOdds?: readonly RaftMismatch[]
 }
 
 /** Lists what was not checked, with one item for all rules that share a reason. */

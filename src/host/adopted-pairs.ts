@@ -1,4 +1,4 @@
-import type { EtcdProcess } from '../cluster/places.js'
+import type { EtcdProcess } from '../cluster/paths.js'
 import { processArguments } from './as-member.js'
 import { putFiles } from './files.js'
 import { runScript } from './refusal.js'

@@ -2,20 +2,20 @@
  * Commands of etcdctl and etcdutl are built once, and may then run on any host. Each host has its own
  * binaries and TLS files, so this module adds them just before a command is sent.
  */
-import { inUrl } from '../cluster/addresses.js'
+import { urlHost } from '../cluster/addresses.js'
 import { type EtcdLogin, withTimeToLogIn } from '../cluster/auth/access.js'
 import {
   type EtcdProcess,
-  folderOf,
+  parentOf,
   type Tool,
-  type Toolkit,
+  type ClientTools,
   tlsFilePaths,
   toolPath,
-} from '../cluster/places.js'
+} from '../cluster/paths.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
-type ClientFiles = NonNullable<Toolkit['tls']>
+type ClientFiles = NonNullable<ClientTools['tls']>
 
 /**
  * Returns the arguments with which a script assumes the permissions of an etcd process
@@ -28,7 +28,7 @@ export const processArguments = ({ pid, uid, gid, groups, container }: EtcdProce
  * Returns the start of a command line that runs a program with the permissions of a member's etcd. If the
  * program reads or writes a snapshot, `folder` is the snapshot's directory.
  */
-export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly string[] => {
+export const memberPrefix = ({ process, tls }: ClientTools, folder = ''): readonly string[] => {
   const { ca = '', certificate = '', key = '' } = tls ?? {}
   return ['sh', '-c', sh['as-member'], 'sh', ...processArguments(process), ca, certificate, key, folder]
 }
@@ -37,7 +37,7 @@ export const memberPrefix = ({ process, tls }: Toolkit, folder = ''): readonly s
  * Returns the paths of the TLS files as seen by a program that runs with the member's permissions
  * (`memberPrefix`). The paths are empty without TLS.
  */
-export const tlsPaths = ({ process, tls }: Toolkit): ClientFiles => {
+export const tlsPaths = ({ process, tls }: ClientTools): ClientFiles => {
   if (tls === undefined) return { ca: '', certificate: '', key: '' }
   return process.container !== '' && process.uid === 0 && !tls.isUnverified
     ? { ca: '/proc/self/fd/3', certificate: '/proc/self/fd/4', key: '/proc/self/fd/5' }
@@ -50,11 +50,11 @@ const FIRST_THAT_EXISTS = 'program=$0; [ -x "$program" ] || program=$1; shift; e
  * If the toolkit has a directory of releases (`store`), the host picks the binary there, or else the
  * fallback, each time the command runs, because a roll or a rollback changes that directory.
  */
-const programWords = ({ programs, store }: Toolkit, tool: Tool): readonly string[] =>
+const programWords = ({ programs, store }: ClientTools, tool: Tool): readonly string[] =>
   store ? ['sh', '-c', FIRST_THAT_EXISTS, `${store.folder}/${tool}`, store.fallback[tool]] : [programs[tool]]
 
 /** Returns undefined if the host was not searched or has no usable toolkit. */
-export const toolkitOf = ({ discovery }: Site): Toolkit | undefined =>
+export const toolkitOf = ({ discovery }: Site): ClientTools | undefined =>
   typeof discovery?.toolkit === 'object' ? discovery.toolkit : undefined
 
 export const canQuery = ({ discovery }: Site): boolean => typeof discovery?.toolkit !== 'string'
@@ -90,7 +90,7 @@ export const withClientFiles = (
 /** Returns `--endpoints=…` with the addresses at which this host reaches them. Other words stay. */
 const withDetours = (detours: NonNullable<Site['detours']>, word: string): string =>
   word.startsWith('--endpoints=')
-    ? detours.reduce((text, { to, via }) => text.replaceAll(`//${inUrl(to)}:`, `//${inUrl(via)}:`), word)
+    ? detours.reduce((text, { to, via }) => text.replaceAll(`//${urlHost(to)}:`, `//${urlHost(via)}:`), word)
     : word
 
 /** Returns etcdctl's JSON with the endpoint that `argv` asks for, in place of that of a detour. */
@@ -123,7 +123,7 @@ export const toolCommand = (
   const [command, action, file = ''] = words.slice(-3)
   if (command !== 'snapshot') return [...memberPrefix(toolkit), ...program, ...words]
   const snapshot = action === 'save' ? 'snapshot.db' : '/proc/self/fd/6'
-  return [...memberPrefix(toolkit, folderOf(file)), ...program, ...words.slice(0, -1), snapshot]
+  return [...memberPrefix(toolkit, parentOf(file)), ...program, ...words.slice(0, -1), snapshot]
 }
 
 /**

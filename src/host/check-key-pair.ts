@@ -1,4 +1,4 @@
-import { tlsFilePaths, SCRATCH } from '../cluster/places.js'
+import { tlsFilePaths, SCRATCH_DIR_PREFIX } from '../cluster/paths.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'
 
@@ -28,7 +28,7 @@ export type PairCheck =
 export const tryKeyAndCertificate = async (
   site: Site,
   { etcd, caPem, certificatePem, privateKeyPem }: PairToCheck,
-  scratch = `${SCRATCH}-${site.layout.serviceName}`,
+  scratch = `${SCRATCH_DIR_PREFIX}-${site.layout.serviceName}`,
 ): Promise<PairCheck> => {
   const parts = [caPem, certificatePem, ...(privateKeyPem ? [privateKeyPem()] : [])].map((text) =>
     Buffer.from(text),

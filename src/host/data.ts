@@ -1,5 +1,5 @@
 import type { Layout } from '../cluster/desired.js'
-import { folderOf, logDirectory, hasForeignDirectories, walFolder } from '../cluster/places.js'
+import { parentOf, logDirectory, hasForeignDirectories, walDirFlag } from '../cluster/paths.js'
 import { RETRY, retryAfter } from '../failure.js'
 import { formatDuration, fileTimestamp } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
@@ -50,7 +50,7 @@ export const forceNewCluster = async (
       serviceName,
       serviceUser,
       dataDir,
-      walFolder(layout),
+      walDirFlag(layout),
       `kept-${id}-${fileTimestamp(at)}`,
       String(Math.ceil(timeoutMs / 1000)),
       members ?? '',
@@ -167,7 +167,7 @@ export const retireRemovedMember = async (
     label: 'rename the data directory of a removed member',
     script: sh['set-aside'],
     args: hasForeignDirectories(layout)
-      ? [layout.serviceName, layout.dataDir, walFolder(layout), id, fileTimestamp(at), 'adopted']
+      ? [layout.serviceName, layout.dataDir, walDirFlag(layout), id, fileTimestamp(at), 'adopted']
       : [layout.serviceName, layout.dataDir, layout.walDir, id, fileTimestamp(at)],
     timeoutMs: 120_000,
     what: 'cannot rename the data directory of the removed member',
@@ -192,7 +192,7 @@ export const measureSyncTimes = async (site: Site, markerDir = MARKER_DIR): Prom
     label: 'check how fast its disk is',
     script: sh['sync-times'],
     args: hasForeignDirectories(layout)
-      ? [serviceUser, folderOf(walFolder(layout)) || dataDir, ...amount, 'adopted', markerDir]
+      ? [serviceUser, parentOf(walDirFlag(layout)) || dataDir, ...amount, 'adopted', markerDir]
       : [serviceUser, walDir || dataDir, ...amount, '', markerDir],
     timeoutMs: 30_000,
   })

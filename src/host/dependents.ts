@@ -1,5 +1,5 @@
 /** The units that depend on a member's service. sh/lib/dependents.sh records and starts them. */
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import { linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
 import { sh } from './scripts.js'

@@ -2,9 +2,9 @@
  * The work of `destroy` on a host. A marker file in the state directory outlives the unit, so a later run can
  * resume.
  */
-import type { HomeState, MemberHome } from '../cluster/data/destroy.js'
+import type { MemberPathsState, MemberPaths } from '../cluster/data/destroy.js'
 import type { EtcdCandidate } from '../cluster/observed-host.js'
-import { STATE_DIR, UNIT_DIR } from '../cluster/places.js'
+import { STATE_DIR, UNIT_DIR } from '../cluster/paths.js'
 import { retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fileTimestamp } from '../time/format.js'
@@ -16,7 +16,7 @@ import { sh } from './scripts.js'
 /** Time limit for stopping a member or deleting a large database. */
 const TIMEOUT_MS = 600_000
 
-const destroyScriptArguments = ({ serviceName, dataDir, logDir }: MemberHome): readonly string[] => [
+const destroyScriptArguments = ({ serviceName, dataDir, logDir }: MemberPaths): readonly string[] => [
   `${STATE_DIR}/${serviceName}`,
   UNIT_DIR,
   serviceName,
@@ -52,15 +52,18 @@ export const findDestroyed = async (session: HostSession): Promise<readonly Etcd
   }))
 }
 
-/** `HomeState` with its unit, log and database still undecoded. */
-export interface HomeReply extends Omit<HomeState, 'isOurUnit' | 'clusterId' | 'memberId' | 'members'> {
+/** `MemberPathsState` with its unit, log and database still undecoded. */
+export interface HomeReply extends Omit<
+  MemberPathsState,
+  'isOurUnit' | 'clusterId' | 'memberId' | 'members'
+> {
   readonly unitText: string
   readonly logHead: Buffer
   readonly pages: readonly string[]
 }
 
 /** Reads the state of a member's service and directories. Changes nothing. Throws Failure. */
-export const inspectServiceAndData = async (session: HostSession, home: MemberHome): Promise<HomeReply> => {
+export const inspectServiceAndData = async (session: HostSession, home: MemberPaths): Promise<HomeReply> => {
   const label = `inspect ${home.serviceName} and its data`
   const limits = { timeoutMs: 60_000, mostBytes: 4 * 1024 * 1024 } as const
   const { stdout } = await runScript(session, {
@@ -83,16 +86,16 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberHo
     isActive: coded('active').length > 0,
     isMoving: coded('moving').length > 0,
     isEnabled: coded('enabled').length > 0,
-    isFenced: coded('fenced').length > 0,
+    isStartBlocked: coded('fenced').length > 0,
     keepsDropIn: coded('keeps-drop-in').length > 0,
     wantedBy: units('wanted'),
     dependents: texts('dependent'),
     hasOurFiles: coded('ours').length > 0,
     data: texts('data'),
-    setAside: texts('aside'),
-    fixed: texts('fixed'),
+    oldData: texts('aside'),
+    unrenamable: texts('fixed'),
     addresses: texts('address'),
-    notedClusterId: texts('note').flatMap((note) => clusterIdInNote(note) || [])[0] ?? '',
+    recordedClusterId: texts('note').flatMap((note) => clusterIdInNote(note) || [])[0] ?? '',
     logHead: Buffer.from(coded('log')[0] ?? '', 'base64'),
     pages: lines.filter((line) => /^\d/.test(line)),
   }
@@ -104,7 +107,7 @@ export const inspectServiceAndData = async (session: HostSession, home: MemberHo
  */
 export const shutDownMember = async (
   session: HostSession,
-  home: MemberHome,
+  home: MemberPaths,
   clusterId: string,
   revision: string,
 ): Promise<void> => {
@@ -114,7 +117,7 @@ export const shutDownMember = async (
 }
 
 export interface Disposal {
-  readonly home: MemberHome
+  readonly home: MemberPaths
   readonly clusterId: string
   readonly act: 'set-aside' | 'delete'
   readonly isOurUnit: boolean

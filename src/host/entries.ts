@@ -2,7 +2,7 @@
  * Reads and creates the files and directories of an adopted cluster's layout, some of which etcd's user may
  * own.
  */
-import type { PathFact, PathQuestion } from '../cluster/facts/paths.js'
+import type { PathFact, PathQuery } from '../cluster/facts/paths.js'
 import { RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64 } from './etcdctl.js'
@@ -15,7 +15,7 @@ import { sh } from './scripts.js'
  */
 export const describePaths = async (
   session: HostSession,
-  questions: readonly PathQuestion[],
+  questions: readonly PathQuery[],
 ): Promise<readonly PathFact[]> => {
   const { stdout } = await runScript(session, {
     label: 'inspect the files of a member',

@@ -1,6 +1,6 @@
-import type { RecordedChanges } from '../cluster/facts/loaded.js'
+import type { RecordedChanges } from '../cluster/facts/file-changes.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/places.js'
+import { bootstrapMarkerPath, UNIT_DIR } from '../cluster/paths.js'
 import type { CommandResult } from '../ssh/port.js'
 import { passwordLine } from './as-member.js'
 import { batchRows, type TimedCommand, batchResults, batchArguments } from './etcdctl.js'

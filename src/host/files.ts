@@ -1,14 +1,14 @@
 import { shell } from '../advised-command.js'
 import {
-  folderOf,
+  parentOf,
   tlsFilePaths,
-  downgradeNotePath,
+  downgradeMarkerPath,
   STATE_DIR,
   bootstrapMarkerPath,
   UNIT_DIR,
   unitPath,
   overridePaths,
-} from '../cluster/places.js'
+} from '../cluster/paths.js'
 import { Failure, RETRY, retryAfter } from '../failure.js'
 import type { Command, HostSession } from '../ssh/port.js'
 import { linesIn, fromBase64 } from './etcdctl.js'
@@ -68,7 +68,7 @@ export const putFiles = async (session: HostSession, files: readonly FileToPut[]
   const { path } = files.find(isNamedInError) ?? files[0]!
   throw commandFailure(session, `cannot write ${path}`, result, {
     21: { why: 'a directory is in its place', next: 'move that directory away', state: OLD_KEPT },
-    22: { why: `its directory ${folderOf(path)} does not exist`, state: OLD_KEPT },
+    22: { why: `its directory ${parentOf(path)} does not exist`, state: OLD_KEPT },
     23: { state: OLD_KEPT },
     24: { why: 'the transfer was cut off', state: OLD_KEPT, ...RETRY },
     25: { state: 'files named before it may already be the new ones', ...RETRY },
@@ -107,7 +107,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
     isLogInWalDir,
   } = site.layout
   // Another tool's directories stay as they are.
-  const shared = [binDir, adopted ? folderOf(overridePaths({ serviceName }).dropIn) : caDir]
+  const shared = [binDir, adopted ? parentOf(overridePaths({ serviceName }).dropIn) : caDir]
   const own = (adopted ? [] : [dataDir, walDir])
     .filter((path) => path !== '')
     .sort((a, b) => a.length - b.length)
@@ -118,7 +118,7 @@ export const ensureDirectories = async (site: Site): Promise<readonly string[]> 
       serviceUser,
       ...shared.flatMap((path) => ['shared', '755', 'root', path]),
       // etcd creates its first WAL next to the WAL directory.
-      ...(isLogInWalDir && folderOf(walDir) !== '' ? ['parent', '700', serviceUser, folderOf(walDir)] : []),
+      ...(isLogInWalDir && parentOf(walDir) !== '' ? ['parent', '700', serviceUser, parentOf(walDir)] : []),
       ...own.flatMap((path) => [inheritsDirectories ? 'inherited' : 'own', '700', serviceUser, path]),
     ],
     timeoutMs: 30_000,
@@ -146,11 +146,11 @@ export const writeBootstrapMarker = (site: Site, text: string): Promise<void> =>
  * one knows that it may cancel the downgrade.
  */
 export const writeDowngradeNote = (site: Site): Promise<void> =>
-  writeNote(site, downgradeNotePath(site.layout.serviceName), 'to be cancelled\n')
+  writeNote(site, downgradeMarkerPath(site.layout.serviceName), 'to be cancelled\n')
 
 /** Call this once the downgrade is cancelled. */
 export const removeDowngradeNote = (site: Site): Promise<void> =>
-  removeNote(site, downgradeNotePath(site.layout.serviceName))
+  removeNote(site, downgradeMarkerPath(site.layout.serviceName))
 
 const usersNotePath = ({ layout }: Site): string => `${STATE_DIR}/${layout.serviceName}/users`
 
@@ -164,7 +164,7 @@ export const removeUsersNote = (site: Site): Promise<void> => removeNote(site, u
 
 /** Only root can read the marker file and its directory. */
 const writeNote = async (session: HostSession, path: string, text: string): Promise<void> => {
-  const folder = folderOf(path)
+  const folder = parentOf(path)
   await runScript(session, {
     label: `create ${folder}`,
     script: sh['make-state-directory'],

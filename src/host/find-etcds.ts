@@ -1,5 +1,5 @@
-import type { CheckedFile, EtcdCandidate, FoundService, WantedFile } from '../cluster/observed-host.js'
-import { type EtcdProcess, UNIT_DIR } from '../cluster/places.js'
+import type { CheckedFile, EtcdCandidate, DiscoveredService, FileToCheck } from '../cluster/observed-host.js'
+import { type EtcdProcess, UNIT_DIR } from '../cluster/paths.js'
 import { Failure, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { processArguments } from './as-member.js'
@@ -118,7 +118,7 @@ const parseRunning = (row: readonly string[], rootCgroup: string): readonly Etcd
 export const checkMemberFiles = async (
   session: HostSession,
   process: EtcdProcess,
-  files: readonly WantedFile[],
+  files: readonly FileToCheck[],
   serviceName = '',
 ): Promise<readonly CheckedFile[]> => {
   const { stdout } = await runScript(session, {
@@ -149,7 +149,7 @@ export const checkMemberFiles = async (
 export const readService = async (
   session: HostSession,
   serviceName: string,
-): Promise<FoundService | undefined> => {
+): Promise<DiscoveredService | undefined> => {
   const label = `read the unit of ${serviceName}`
   const { stdout } = await runScript(session, {
     label,
@@ -164,7 +164,7 @@ export const readService = async (
  * Parses the output of sh/inspect/read-service.sh into the unit files, environment and user of a service;
  * undefined if it has no unit file.
  */
-export const parseService = (serviceName: string, text: string): FoundService | undefined => {
+export const parseService = (serviceName: string, text: string): DiscoveredService | undefined => {
   const all = rowsByKey(text)
   const [user, group = '', uid, gid, groups = ''] = all('rights')[0] ?? []
   if (user === undefined) return undefined
@@ -177,6 +177,6 @@ export const parseService = (serviceName: string, text: string): FoundService | 
     group,
     // A user that does not exist keeps its name, with which nothing can be run.
     rights: { pid: 0, uid: uid ? Number(uid) : user, gid: gid ? Number(gid) : group, groups, container: '' },
-    ...(born > 0 && { born }),
+    ...(born > 0 && { startedAt: born }),
   }
 }

@@ -3,7 +3,7 @@
  * (sh/lib/unit-migration.sh).
  */
 import type { Layout } from '../cluster/desired.js'
-import { tlsFilePaths, unitPath } from '../cluster/places.js'
+import { tlsFilePaths, unitPath } from '../cluster/paths.js'
 import { putFiles } from './files.js'
 import { rollStateDir, ROOTS, stageNext } from './roll.js'
 import { sh } from './scripts.js'

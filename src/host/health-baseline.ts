@@ -1,5 +1,5 @@
 /** The marker file that lets a later run compare a member's health with that before its restart. */
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import { runScript } from './refusal.js'
 import { sh } from './scripts.js'

@@ -3,16 +3,16 @@
  * ignored.
  */
 import type { DestroyedFact, HostHistory } from '../cluster/data/history.js'
-import { timeSetAside } from '../cluster/data/old-data.js'
+import { oldDataTime } from '../cluster/data/old-data.js'
 import {
   highestKnownRevision,
   type RestoreRecord,
-  type RestoreTraces,
+  type RestoreHostFacts,
   revisionAfterRestore,
   type UnfinishedRestore,
 } from '../cluster/data/restore-record.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'
 import { runScript } from './refusal.js'
@@ -61,7 +61,7 @@ export const parseHostHistory = (serviceName: string, all: (key: string) => Rows
   const destroyedOthers = members.filter((member) => member !== destroyed)
   const record = fromBase64(all('restored')[0]?.[0])
   const unfinished = tryParseRestoreRecord(fromBase64(all('restoring')[0]?.[0]))
-  const oldData = all('aside').flatMap(([path = '']) => (timeSetAside(path) === '' ? [] : path))
+  const oldData = all('aside').flatMap(([path = '']) => (oldDataTime(path) === '' ? [] : path))
   const unprovenSwitch = /^[0-9a-f]{1,16}$/m.exec(fromBase64(all('switched')[0]?.[0]))?.[0]
   return {
     ...(unprovenSwitch && { unprovenSwitch }),
@@ -114,7 +114,7 @@ export const sinceRestore = async (
   session: HostSession,
   { serviceName, snapshotDir, clusterId }: Record<'serviceName' | 'snapshotDir' | 'clusterId', string>,
   stateDir = STATE_DIR,
-): Promise<NonNullable<RestoreTraces['since']>> => {
+): Promise<NonNullable<RestoreHostFacts['since']>> => {
   const label = 'read the time of the last restore'
   const args = [`${stateDir}/${serviceName}/restored`, snapshotDir, clusterId]
   const { stdout } = await runScript(session, { label, script: sh['since-restore'], args, timeoutMs: 30_000 })

@@ -1,5 +1,5 @@
 /** The record of the files that a running member has loaded (sh/lib/loaded.sh). */
-import { bootstrapMarkerPath, STATE_DIR, UNIT_DIR } from '../cluster/places.js'
+import { bootstrapMarkerPath, STATE_DIR, UNIT_DIR } from '../cluster/paths.js'
 import { runScript } from './refusal.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'

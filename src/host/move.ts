@@ -1,6 +1,6 @@
 /** Moves a member's data under its revert timer (sh/lib/move.sh). */
 import { shell } from '../advised-command.js'
-import type { FolderMove } from '../cluster/places.js'
+import type { DirectoryMove } from '../cluster/paths.js'
 import { fileTimestamp, formatDuration } from '../time/format.js'
 import { linesIn } from './etcdctl.js'
 import { putFiles } from './files.js'
@@ -19,7 +19,7 @@ export interface MoveLimits {
 }
 
 export interface DataMove extends MoveLimits {
-  readonly moves: readonly FolderMove[]
+  readonly moves: readonly DirectoryMove[]
   /** The text of the unit that names the new directories. */
   readonly unit: string
   readonly at: Date

@@ -1,5 +1,5 @@
 /** Lists and deletes the data that was set aside on a host. */
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import { retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { fromBase64, linesIn } from './etcdctl.js'

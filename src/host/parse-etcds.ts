@@ -1,4 +1,4 @@
-import { assignmentsIn } from '../cluster/facts/environment-file.js'
+import { parseEnvironmentFile } from '../cluster/facts/environment-file.js'
 import {
   type DormantEtcdFact,
   type EtcdStart,
@@ -6,7 +6,7 @@ import {
   startsProxy,
   type UnexplainedData,
 } from '../cluster/facts/etcds.js'
-import { SCRATCH, UNIT_HEADING } from '../cluster/places.js'
+import { SCRATCH_DIR_PREFIX, UNIT_HEADING } from '../cluster/paths.js'
 import { splitOnce, withoutEnds } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 
@@ -131,7 +131,7 @@ const parseRunningEtcds = (all: RowsByKey): readonly ForeignEtcdFact[] => {
  * certificate, or `etcd --version`.
  */
 const isOurTemporaryEtcd = (argv: readonly string[]): boolean =>
-  argv.some((word) => word.startsWith(`--data-dir=${SCRATCH}-`) || word === '--version')
+  argv.some((word) => word.startsWith(`--data-dir=${SCRATCH_DIR_PREFIX}-`) || word === '--version')
 
 /** Returns the stopped units, static pod manifests and stopped containers that could start an etcd. */
 const parseDormantEtcds = (all: RowsByKey, runningUnits: ReadonlySet<string>): readonly DormantEtcdFact[] => {
@@ -232,7 +232,7 @@ const parseAssignments = (text: string): Readonly<Record<string, string>> =>
   Object.fromEntries(
     text
       .split('\n')
-      .flatMap((line) => assignmentsIn(line, ''))
+      .flatMap((line) => parseEnvironmentFile(line, ''))
       .map(({ name, value }) => [name, value]),
   )
 

@@ -1,10 +1,10 @@
 import type { Layout } from '../cluster/desired.js'
-import type { ExposedFact, FileFact, PlacedFile, DirectoryFact } from '../cluster/facts/files.js'
-import { changedByTimes, type FileTimes, type RecordedChanges } from '../cluster/facts/loaded.js'
-import type { AccountFact, ClosedFolder, HostOffers } from '../cluster/facts/offers.js'
+import type { ExposedFact, FileFact, FileAtPath, DirectoryFact } from '../cluster/facts/files.js'
+import { changedByTimes, type FileTimes, type RecordedChanges } from '../cluster/facts/file-changes.js'
+import type { AccountFact, InaccessibleDirectory, HostCapabilities } from '../cluster/facts/capabilities.js'
 import type { EnvironmentFact, EnvironmentRow, BinaryFact, ListenerFact } from '../cluster/facts/service.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/places.js'
+import { tlsFilePaths, type FileRole, STATE_DIR, unitName, unitPath, UNIT_DIR } from '../cluster/paths.js'
 import { visibleLine } from '../text.js'
 import { decodeArgv, fromBase64 } from './etcdctl.js'
 import { parseHostHistory, withoutUncoveredUnit } from './history.js'
@@ -91,7 +91,7 @@ export const filesByRole = (
   fileAt: (label: FileLabel, path: string) => FileFact | undefined,
 ): HostObserved['files'] => {
   const paths = tlsFilePaths(layout)
-  const placed = (role: FileRole): PlacedFile | undefined => {
+  const placed = (role: FileRole): FileAtPath | undefined => {
     const file = fileAt(FILE_LABELS[role], paths[role])
     return file && { path: paths[role], ...file }
   }
@@ -368,10 +368,10 @@ const parseListeners = (rows: Rows): readonly ListenerFact[] => {
 }
 
 /** Parses the rows of sh/facts/prerequisites.sh, each a kind and its values. Skips unknown kinds. */
-export const parseOffers = (rows: readonly (readonly string[])[]): HostOffers => {
+export const parseOffers = (rows: readonly (readonly string[])[]): HostCapabilities => {
   const all = (kind: string) => rows.filter(([of]) => of === kind).map((row) => row.slice(1))
   const values = (kind: string) => all(kind).flatMap(([value]) => value || [])
-  const closed = (of: ClosedFolder['of']) =>
+  const closed = (of: InaccessibleDirectory['of']) =>
     all(`closed-${of}`).map(([path = '', how = '']) => ({ of, path, how }))
   const systemd = Number(values('systemd')[0])
   const [selinuxType] = values('selinux')

@@ -7,7 +7,7 @@
 import { randomBytes } from 'node:crypto'
 import { createReadStream, type ReadStream } from 'node:fs'
 import { Readable } from 'node:stream'
-import { releaseName, STORE, STATE_DIR, folderOf } from '../cluster/places.js'
+import { releaseName, RELEASE_STORE, STATE_DIR, parentOf } from '../cluster/paths.js'
 import { Failure, RETRY } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { explainExecError, linesIn } from './etcdctl.js'
@@ -56,7 +56,7 @@ const ELF_MACHINES: Readonly<Record<string, string>> = {
 }
 
 export const releasePath = ({ binDir, version, sha256 }: ReleasePlace): string =>
-  `${binDir}/${STORE}/${releaseName(version, sha256)}`
+  `${binDir}/${RELEASE_STORE}/${releaseName(version, sha256)}`
 
 /** Checks that a release is unpacked on the host and unchanged since it was verified. Hashes nothing. */
 export const releaseInstalled = async (session: HostSession, place: ReleasePlace): Promise<boolean> => {
@@ -76,7 +76,7 @@ export const releaseInstalled = async (session: HostSession, place: ReleasePlace
  */
 export const uploadArchive = async (session: HostSession, release: ReleaseArchive): Promise<void> => {
   const { version, sha256, size, timeoutMs } = release
-  const store = `${release.binDir}/${STORE}`
+  const store = `${release.binDir}/${RELEASE_STORE}`
   const work = `${store}/.upload-${randomBytes(6).toString('hex')}`
   const starts = partOffsets(size)
   // A part that is sent again replaces its earlier stream, so that it counts once.
@@ -143,7 +143,7 @@ export const activateRelease = async (session: HostSession, place: ReleasePlace)
   const { stdout } = await runScript(session, {
     label: `switch to etcd ${place.version}`,
     script: sh['activate-release'],
-    args: [place.binDir, STORE, releaseName(place.version, place.sha256)],
+    args: [place.binDir, RELEASE_STORE, releaseName(place.version, place.sha256)],
     timeoutMs: 30_000,
     failures: ({ stderr }) => ({
       21: {
@@ -173,7 +173,7 @@ export const pruneReleases = async (
   const { stdout } = await runScript(site, {
     label: 'delete older releases',
     script: sh['prune-releases'],
-    args: [site.layout.binDir, STORE, stateDir, ...keep.map((version) => `v${version}`)],
+    args: [site.layout.binDir, RELEASE_STORE, stateDir, ...keep.map((version) => `v${version}`)],
     timeoutMs: 60_000,
   })
   return linesIn(stdout)
@@ -208,7 +208,7 @@ export const tryFlags = async (
   const printed = stderr.replace(/^WARNING: Package .*\n(?:\t.*\n)*/, '')
   const errorLine = printed.trim().split('\n')[0] || `exit status ${code}`
   // These codes mean that timeout(1) could not start the program, so etcd never saw the flags.
-  const execError = code === 126 || code === 127 ? explainExecError(errorLine, folderOf(binary)) : undefined
+  const execError = code === 126 || code === 127 ? explainExecError(errorLine, parentOf(binary)) : undefined
   if (execError) {
     throw new Failure({
       what: `etcd ${version} cannot be started on the host`,

@@ -3,8 +3,8 @@
  * member's turn.
  */
 import type { RestartOperation } from '../cluster/operations.js'
-import { logDirectory, STATE_DIR } from '../cluster/places.js'
-import type { BootFacts, FleetingPath, RunningService } from '../cluster/roll/restarts.js'
+import { logDirectory, STATE_DIR } from '../cluster/paths.js'
+import type { BootFacts, NonPersistentPath, RunningService } from '../cluster/roll/restarts.js'
 import { visibleLine } from '../text.js'
 import { databasePath } from './data.js'
 import type { UnitState } from './dependents.js'
@@ -29,7 +29,7 @@ const harmlessRows = (stdout: string): readonly (readonly string[])[] =>
 
 const NEEDS = ['yes', 'no'] as const
 const STARTS: readonly RunningService['start'][] = ['manual', 'transient']
-const FLEETING: readonly FleetingPath['kind'][] = [
+const FLEETING: readonly NonPersistentPath['kind'][] = [
   'memory',
   'temporary',
   'unlisted',

@@ -4,7 +4,7 @@
  */
 import { type ClientHttp2Session, connect } from 'node:http2'
 import { connect as tlsConnect } from 'node:tls'
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import { runScript } from './refusal.js'
 import { sh } from './scripts.js'
 import type { Site } from './site.js'

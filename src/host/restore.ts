@@ -1,7 +1,7 @@
 /** The work of a restore on one host. Each function may run twice, and throws Failure. */
-import { RESTORE_PHASES, type RestoreRecord, type RestoreTraces } from '../cluster/data/restore-record.js'
+import { RESTORE_PHASES, type RestoreRecord, type RestoreHostFacts } from '../cluster/data/restore-record.js'
 import type { Layout } from '../cluster/desired.js'
-import { STATE_DIR, walFolder } from '../cluster/places.js'
+import { STATE_DIR, walDirFlag } from '../cluster/paths.js'
 import { Failure } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { linesIn } from './etcdctl.js'
@@ -16,7 +16,7 @@ import type { Site } from './site.js'
  */
 const restoreScriptArguments = (layout: Layout): readonly string[] => {
   const { serviceName, serviceUser, dataDir } = layout
-  const log = walFolder(layout)
+  const log = walDirFlag(layout)
   return [
     `${STATE_DIR}/${serviceName}`,
     serviceName,
@@ -95,20 +95,20 @@ const parseRestoreRecord = (member: string, text: string): RestoreRecord => {
  * Parses the output of sh/restore/restore-inspect.sh into the record of a host's latest restore, and what
  * could hinder a new one. Throws Failure if the record is damaged.
  */
-export const parseRestoreTraces = (member: string, stdout: string): RestoreTraces => {
+export const parseRestoreTraces = (member: string, stdout: string): RestoreHostFacts => {
   const rows = linesIn(stdout).map((line) => line.split('\t'))
   const values = (name: string) => rows.flatMap(([key, value = '']) => (key === name ? [value] : []))
   const [record] = values('record')
   return {
     member,
     ...(record !== undefined && { record: parseRestoreRecord(member, record) }),
-    fixed: values('fixed'),
-    closed: values('closed'),
-    leftBytes: (Number(values('left')[0]) || 0) * 1024,
+    unrenamable: values('fixed'),
+    unwritable: values('closed'),
+    leftoverBytes: (Number(values('left')[0]) || 0) * 1024,
   }
 }
 
-export const readRestoreTraces = async (site: Site): Promise<RestoreTraces> =>
+export const readRestoreTraces = async (site: Site): Promise<RestoreHostFacts> =>
   parseRestoreTraces(
     site.member,
     await runRestoreScript(site, {

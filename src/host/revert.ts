@@ -1,6 +1,6 @@
 import { shell } from '../advised-command.js'
 import type { Layout } from '../cluster/desired.js'
-import { STORE } from '../cluster/places.js'
+import { RELEASE_STORE } from '../cluster/paths.js'
 import type { TurnMarker } from '../cluster/roll/turn.js'
 import { Failure } from '../failure.js'
 import type { Command } from '../ssh/port.js'
@@ -30,7 +30,7 @@ export const armRevert = async (site: Site, seconds: number, roots = ROOTS): Pro
       revertUnit(layout.serviceName),
       String(seconds),
       layout.binDir,
-      STORE,
+      RELEASE_STORE,
       roots.unitDir,
       sh.rollback,
       ...rolledFiles(layout, roots).flatMap(({ name, path }) => [name, path]),

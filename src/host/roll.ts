@@ -6,9 +6,9 @@ import {
   UNIT_DIR,
   unitPath,
   releaseName,
-  STORE,
+  RELEASE_STORE,
   overridePaths,
-} from '../cluster/places.js'
+} from '../cluster/paths.js'
 import { RETRY, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
 import { putFiles, type FileToPut } from './files.js'
@@ -196,7 +196,7 @@ export const swapStaged = async (site: Site, roots = ROOTS): Promise<void> => {
       state,
       revertUnit(layout.serviceName),
       layout.binDir,
-      STORE,
+      RELEASE_STORE,
       ...files.flatMap(({ name, path, mode, owner }) => [name, path, mode, owner]),
     ],
     timeoutMs: 90_000,

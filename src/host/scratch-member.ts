@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { Readable } from 'node:stream'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../cluster/data/snapshots.js'
-import { type EtcdProcess, folderOf, type Toolkit } from '../cluster/places.js'
+import { type EtcdProcess, parentOf, type ClientTools } from '../cluster/paths.js'
 import { Failure, type NextStep, retryAfter } from '../failure.js'
 import type { Command, CommandResult, HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
@@ -164,7 +164,7 @@ const NO_ACCOUNT: EtcdProcess = { pid: 0, uid: 65533, gid: 65533, groups: '', co
  * Returns a toolkit that runs the etcd binaries in `folder` under a user ID without an account, and has no
  * TLS files.
  */
-export const toolkitIn = (folder: string): Toolkit => ({
+export const toolkitIn = (folder: string): ClientTools => ({
   process: NO_ACCOUNT,
   programs: { etcd: `${folder}/etcd`, etcdctl: `${folder}/etcdctl`, etcdutl: `${folder}/etcdutl` },
 })
@@ -172,7 +172,7 @@ export const toolkitIn = (folder: string): Toolkit => ({
 export interface ScratchRequest {
   /** The snapshot's path on the host. It is only read. */
   readonly path: string
-  readonly toolkit: Toolkit
+  readonly toolkit: ClientTools
   /** A self-signed certificate and its key as PEM, for both etcd and its client. */
   readonly pair: () => string
   /** Raises the revision by this decimal number, and marks all before it as compacted. */
@@ -285,7 +285,7 @@ export const withNewSnapshotRestored = <T>(
   { stepMs, explain, ...snapshot }: NewSnapshot,
   work: (etcdctl: DataEtcdctl) => Promise<T>,
 ): Promise<T> => {
-  const [folder, stepS] = [newScratchPath(folderOf(snapshot.path)), Math.ceil(stepMs / 1000)]
+  const [folder, stepS] = [newScratchPath(parentOf(snapshot.path)), Math.ceil(stepMs / 1000)]
   const request = { ...snapshot, toolkit: toolkitOf(site) ?? toolkitIn(site.layout.binDir) }
   const { command, client } = scratchCommands(request, { folder, kind: 'new', stepS })
   return whileScriptRuns(site, command, () => work(dataEtcdctl(site, client, stepS)), explain)

@@ -1,5 +1,5 @@
 import type { ServiceFact } from '../cluster/facts/service.js'
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/port.js'
 import { splitOnce } from '../text.js'
 import { runScript } from './refusal.js'

@@ -1,10 +1,10 @@
 import { shell } from '../advised-command.js'
-import { throughDetours } from '../cluster/addresses.js'
+import { applyDetours } from '../cluster/addresses.js'
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Layout } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { bareHost, type Member, portOf } from '../cluster/member.js'
-import { dataDirOnHost, type Discovery } from '../cluster/places.js'
+import { dataDirOnHost, type Discovery } from '../cluster/paths.js'
 import type { HostSession } from '../ssh/port.js'
 
 /** A session to a host, from which etcdctl reaches the cluster. */
@@ -34,7 +34,7 @@ export const dataDirAt = ({ discovery, layout }: Site): string =>
 
 /** Returns the address and the port at which a member's host reaches one of its URLs, as script arguments. */
 export const socketOnHost = ({ detours }: Site, url: string): readonly string[] => [
-  throughDetours(detours, bareHost(new URL(url).hostname)),
+  applyDetours(detours, bareHost(new URL(url).hostname)),
   String(portOf(url)),
 ]
 

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import { Readable, Transform } from 'node:stream'
 import type { ReadableStream } from 'node:stream/web'
 import { candidateSnapshotNames, SNAPSHOT_PATTERNS, type StoredSnapshot } from '../cluster/data/snapshots.js'
-import { folderOf } from '../cluster/places.js'
+import { parentOf } from '../cluster/paths.js'
 import { inMebibytes } from '../cluster/sizes.js'
 import { syncDirectories } from '../durable.js'
 import { errorChain, errorClause, Failure, RETRY, retryAfter } from '../failure.js'
@@ -130,7 +130,7 @@ export const keepSnapshot = async (
     script: sh['keep-snapshot'],
     args: [
       dir,
-      folderOf(saved),
+      parentOf(saved),
       candidateSnapshotNames(name).join(' '),
       recordLine(record),
       markerDir,
@@ -152,7 +152,7 @@ export const discardSnapshot = async (
   saved: string,
   markerDir: string,
 ): Promise<boolean> => {
-  const command = { script: sh['discard-snapshot'], args: [folderOf(saved), markerDir], timeoutMs: 15_000 }
+  const command = { script: sh['discard-snapshot'], args: [parentOf(saved), markerDir], timeoutMs: 15_000 }
   const removal = session.run({ label: 'remove an unfinished snapshot', ...command })
   return removal.then(
     ({ code }) => code === 0,

@@ -2,7 +2,7 @@
 import {
   type CrashWindow,
   lastRestart,
-  type OwnEntry,
+  type AuditEntry,
   releaseWindow,
   settingsWindow,
 } from '../cluster/roll/crash-window.js'
@@ -100,7 +100,7 @@ const parseFields = (text: string): Fields =>
  * Members of two clusters on one host can have the same name. An entry from before 1.3.0 names no service, so
  * it counts only until the first entry that names this one.
  */
-const ownEntries = (entries: readonly Fields[], member: string, service: string): readonly OwnEntry[] => {
+const ownEntries = (entries: readonly Fields[], member: string, service: string): readonly AuditEntry[] => {
   const named = entries.flatMap((fields, index) => {
     const line = parseAuditLine(fields.get('MESSAGE') ?? '')
     return line?.member === member ? { ...line, index } : []

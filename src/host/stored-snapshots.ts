@@ -1,7 +1,7 @@
 /** Lists and reads the snapshots that a host keeps, and copies one to other hosts. */
 import { PassThrough } from 'node:stream'
 import type { ChosenSnapshot, SnapshotFileFacts, SnapshotListed } from '../cluster/data/snapshots.js'
-import { folderOf } from '../cluster/places.js'
+import { parentOf } from '../cluster/paths.js'
 import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { Failure, retryAfter } from '../failure.js'
 import type { HostSession } from '../ssh/port.js'
@@ -170,7 +170,7 @@ const receiveSnapshot = async (
     what: 'cannot copy the snapshot there',
     failures: ({ stderr }) => ({
       21: {
-        why: `${folderOf(path)} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(size)}`,
+        why: `${parentOf(path)} has ${inMebibytes(Number(stderr.trim()))} free, the snapshot needs ${inMebibytes(size)}`,
         ...retryAfter('free some space there'),
       },
       22: {

@@ -1,6 +1,6 @@
 /** The marker file that tells a later run what is left of a member's turn. */
-import { STATE_DIR } from '../cluster/places.js'
-import { TURN_ACTS, type TurnMarker } from '../cluster/roll/turn.js'
+import { STATE_DIR } from '../cluster/paths.js'
+import { TURN_ACTIONS, type TurnMarker } from '../cluster/roll/turn.js'
 import type { HostSession } from '../ssh/port.js'
 import { visibleLine } from '../text.js'
 import { fromBase64 } from './etcdctl.js'
@@ -33,7 +33,7 @@ export const parseTurnMarkers = (
     if (name === undefined) return []
     const field = (key: string): string => visibleLine(jsonStringField(fromBase64(coded), key))
     const turn = {
-      act: TURN_ACTS.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
+      act: TURN_ACTIONS.find((act) => act === field('act')) ?? (id ? 'remove' : 'roll'),
       needsSoak: field('soak') !== 'passed',
       needsHook: field('hooks') !== 'none',
       mayBeDrained: !['none', 'after'].includes(field('hooks')),

@@ -1,7 +1,7 @@
 /** Calls of etcdctl that concern users, and the timer that disables authentication again. */
 import type { EtcdLogin } from '../cluster/auth/access.js'
 import type { Credential } from '../cluster/auth/users.js'
-import { STATE_DIR } from '../cluster/places.js'
+import { STATE_DIR } from '../cluster/paths.js'
 import type { CommandResult } from '../ssh/port.js'
 import { clientFiles, commandAt, passwordLine, toolCommand, withClientFiles } from './as-member.js'
 import { batchResults, batchRows } from './etcdctl.js'

@@ -1,4 +1,4 @@
-import { MOST_V2_NAMES, type V2Tally } from '../cluster/keys/v2-keys.js'
+import { MAX_V2_NAMES, type V2Tally } from '../cluster/keys/v2-keys.js'
 import type { Answer } from '../cluster/status/answers.js'
 import { visibleLine } from '../text.js'
 import { clientFiles, toolCommand } from './as-member.js'
@@ -33,7 +33,7 @@ export const listV2Keys = async (site: Site, endpoint: string): Promise<Answer<V
   const { code, stdout, stderr } = await site.run({
     label: 'count the keys of the v2 API',
     script: sh['v2-keys'],
-    args: [String(LIST_SECONDS + 5), String(MOST_V2_NAMES), ...toolCommand(site, argv)],
+    args: [String(LIST_SECONDS + 5), String(MAX_V2_NAMES), ...toolCommand(site, argv)],
     timeoutMs: (LIST_SECONDS + 10) * 1000,
   })
   const lines = linesIn(stdout)

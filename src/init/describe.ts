@@ -2,7 +2,7 @@
  * Describes a cluster by the inputs that it does not keep by itself when they are left out. Nothing here
  * decides that the inputs are right. `init` asks the planner for that.
  */
-import { type Addressing, addressWords, isLoopbackAddress } from '../cluster/addresses.js'
+import { type Addressing, formatAddressOptions, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, defaultMemberName } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -11,7 +11,7 @@ import { memberFlags, TOKEN, TUNING } from '../etcd/flags/flags.js'
 import { redactValue } from '../etcd/settings/hidden.js'
 import { isEveryAddress } from '../etcd/settings/in-force.js'
 import { resolveSettings, serviceSettings, type Settings } from '../etcd/settings/settings.js'
-import { findPlaces } from '../etcd/unit/found-start.js'
+import { locationsOf } from '../etcd/unit/found-start.js'
 import { mainUrl, inputsFromUnit } from '../etcd/unit/read-unit.js'
 import { isOurUnit } from '../etcd/unit/unit.js'
 import { INPUT_NAMES, type InputName } from '../inputs/table.js'
@@ -37,7 +37,7 @@ export const otherEtcdServices = (hosts: readonly HostObserved[]): readonly stri
       .filter(({ container, byHand }) => container === undefined && !byHand)
       .map(({ unit }) => unit),
     ...dormantEtcd
-      .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && findPlaces(etcd))
+      .filter((etcd) => etcd.kind === 'unit' && etcd.dataIn.length > 0 && locationsOf(etcd))
       .map(({ name }) => name),
   ])
   return [...new Set(units.flatMap((unit) => /^([\w.@-]+)\.service$/.exec(unit)?.[1] ?? []))].sort()
@@ -99,7 +99,7 @@ const hostLine = (
     address,
     ...(name === defaultMemberName(address) ? [] : [`name=${name}`]),
     ...(target === formatTarget({ ...login, host: address }) ? [] : [`ssh=${target}`]),
-    ...(addressWords(found) === '' ? [] : [addressWords(found)]),
+    ...(formatAddressOptions(found) === '' ? [] : [formatAddressOptions(found)]),
   ].join(' ')
 }
 

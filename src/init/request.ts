@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
-import { isWithin } from '../cluster/places.js'
+import { isWithin } from '../cluster/paths.js'
 import { type CommandLine, INIT_FLAGS } from '../command-line/arguments.js'
 import { Failure, errorSentence } from '../failure.js'
 import { realPath, repositoryRoot } from '../git.js'

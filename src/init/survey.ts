@@ -1,9 +1,9 @@
 import { type Desired, KEPT_INPUTS } from '../cluster/desired.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import { SERVICE_NAME, unitName } from '../cluster/places.js'
+import { SERVICE_NAME, unitName } from '../cluster/paths.js'
 import { RECOMMENDED } from '../etcd/releases/release.js'
 import { serviceSettings } from '../etcd/settings/settings.js'
-import { placesIn, startSettings } from '../etcd/unit/found-start.js'
+import { locationsFromSettings, startSettings } from '../etcd/unit/found-start.js'
 import { Failure } from '../failure.js'
 import { readFacts } from '../host/facts.js'
 import { parseVersionInput } from '../inputs/parse-release.js'
@@ -200,7 +200,7 @@ const portInputs = (service: string, hosts: readonly HostObserved[]): InputTexts
   ])
   // The service that was observed is in neither list.
   const settings = found ? startSettings(found) : hosts.map(serviceSettings).find(Boolean)
-  const [client, peer] = settings ? presentPorts(placesIn(settings)) : []
+  const [client, peer] = settings ? presentPorts(locationsFromSettings(settings)) : []
   return { ...(client && { 'client-port': String(client) }), ...(peer && { 'peer-port': String(peer) }) }
 }
 

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
 import { allAddressesOf } from '../cluster/addresses.js'
 import type { DeclaredUser } from '../cluster/auth/users.js'
-import type { ClientAsked, DesiredCertificates } from '../cluster/desired.js'
+import type { RequestedClient, DesiredCertificates } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import { type Asked, operationWord, operationNeeds } from '../cluster/operations.js'
-import { isWithin } from '../cluster/places.js'
+import { type OperationAndMode, operationName, operationNeeds } from '../cluster/operations.js'
+import { isWithin } from '../cluster/paths.js'
 import { checkAuthority, type Authority } from '../pki/authority.js'
 import { checkCaBundle, kubernetesCaWarnings } from '../pki/ca-bundle.js'
 import { certificatesIn } from '../pki/certificate.js'
@@ -32,7 +32,7 @@ const EXAMPLE = 'backup=/run/etcd-backup'
 export const readClientCertificateRequests = (
   form: Form,
   { asked, env, users = [] }: Pick<CertificateNeeds, 'asked' | 'env' | 'users'>,
-): readonly ClientAsked[] => {
+): readonly RequestedClient[] => {
   const clients = form.askList('client-certificates', (line) => parseClientCertificateLine(line, users)) ?? []
   const fault = (value: string, rule: string, example = ''): void =>
     form.fault('client-certificates', { value, rule, example })
@@ -40,7 +40,7 @@ export const readClientCertificateRequests = (
   const isForDeploy = form.isStanding('client-certificates') && asked?.operation !== 'deploy'
   if (clients.length === 0 || isForDeploy) return []
   const canIssue = asked === undefined || asked.operation === 'deploy' || asked.operation === 'health'
-  if (!canIssue) fault('', `is for deploy and health; ${operationWord(asked)} issues none`)
+  if (!canIssue) fault('', `is for deploy and health; ${operationName(asked)} issues none`)
   if (asked?.mode === 'do' && form.text('ca-key').trim() === '' && form.text('ca-sign-command').trim() === '')
     fault('', 'needs ca-key or ca-sign-command to sign with')
   if (form.text('ca-cert').trim() === '') fault('', 'needs ca-cert, the CA that signs')
@@ -66,7 +66,10 @@ export const readClientCertificateRequests = (
  * Parses a line `NAME=DIR [login=password]` of `client-certificates`, and makes the folder absolute. For
  * one of the declared `users`, the login is that user's.
  */
-const parseClientCertificateLine = (text: string, users: readonly DeclaredUser[]): Parsed<ClientAsked> => {
+const parseClientCertificateLine = (
+  text: string,
+  users: readonly DeclaredUser[],
+): Parsed<RequestedClient> => {
   const [option = '', login = 'certificate'] = /\slogin=(\S*)$/i.exec(text) ?? []
   const saysPassword = login.toLowerCase() === 'password'
   if (!saysPassword && login.toLowerCase() !== 'certificate')
@@ -100,7 +103,7 @@ const DAY_MS = 86_400_000
 const MAX_DAYS = 36_500
 
 export interface CertificateNeeds {
-  readonly asked: Asked | undefined
+  readonly asked: OperationAndMode | undefined
   /** True if the runner itself connects to endpoints with TLS. */
   readonly tlsEndpoints: boolean
   readonly env: WorkspaceEnvironment
@@ -234,7 +237,7 @@ const reportPemProblems = (
 }
 
 export interface CaNames {
-  readonly asked: Asked | undefined
+  readonly asked: OperationAndMode | undefined
   readonly members: readonly Member[] | undefined
   readonly certificates: DesiredCertificates | undefined
   readonly now: Date

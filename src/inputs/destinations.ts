@@ -1,7 +1,7 @@
 /** Checks the directories on the runner that keys and snapshots are written to. */
 import { resolve } from 'node:path'
-import type { Asked } from '../cluster/operations.js'
-import { isWithin } from '../cluster/places.js'
+import type { OperationAndMode } from '../cluster/operations.js'
+import { isWithin } from '../cluster/paths.js'
 import type { Form } from './form.js'
 import { type InputName, specOf } from './table.js'
 
@@ -27,7 +27,7 @@ export const rejectShellVariable = (form: Form, input: InputName, path: string):
 
 export const checkSnapshotDownload = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
   env: WorkspaceEnvironment,
 ): void => {
   const path = form.text('snapshot-download')

@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import { localAddress } from '../cluster/addresses.js'
 import type { DesiredEtcd, EtcdFlag, DesiredRelease } from '../cluster/desired.js'
 import { bareHost, type Member } from '../cluster/member.js'
-import { type Asked, isHealthCheck, operationNeeds } from '../cluster/operations.js'
+import { type OperationAndMode, isHealthCheck, operationNeeds } from '../cluster/operations.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { flagAsArgument } from '../etcd/drop-in/text.js'
 import { clauseWithFix, weaknessOf } from '../etcd/flags/catalogue.js'
@@ -267,7 +267,7 @@ export const releaseWarning = (text: string): string | undefined => {
  * Reads which release to run and where it comes from. An archive must exist. Warns of a download without TLS
  * or digest, and of a `version` that lacks fixes if the operation configures members.
  */
-export const readRelease = (form: Form, asked: Asked | undefined): DesiredRelease | undefined => {
+export const readRelease = (form: Form, asked: OperationAndMode | undefined): DesiredRelease | undefined => {
   const version = form.askOr('version', parseVersionInput, '')
   const mirror = form.ask('download-base-url', parseBaseUrl)
   const downloadBaseUrl = mirror && publicUrl(mirror)

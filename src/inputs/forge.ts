@@ -1,5 +1,5 @@
 /** The inputs that use the API of GitHub, Gitea or Forgejo. */
-import { type Asked, OPERATIONS, operationWord } from '../cluster/operations.js'
+import { type OperationAndMode, OPERATIONS, operationName } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { choiceParser, parseSha256 } from './parse.js'
 import { rejectingFallback } from './safeguards.js'
@@ -18,7 +18,7 @@ const parseExpectedPlan: Parser<string> = (text) => {
 /** Returns `expect-plan`. Only validates `notify`, which must also work if other inputs are invalid. */
 export const readForgeInputs = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
   env: { readonly GITHUB_ACTIONS?: string | undefined },
 ): { readonly expectPlan: string | undefined } => {
   const given = form.askOr('expect-plan', rejectingFallback(parseExpectedPlan), '')
@@ -26,7 +26,7 @@ export const readForgeInputs = (
   const expectPlan = given === FROM_PULL_REQUEST && changesNothing ? '' : given
   const notify = form.askOr('notify', choiceParser('notify'), '')
   if (notify === 'comment' && asked !== undefined && asked.mode !== 'plan')
-    form.warnUnused('notify', `a comment shows a plan, and ${operationWord(asked)} is not a plan operation`)
+    form.warnUnused('notify', `a comment shows a plan, and ${operationName(asked)} is not a plan operation`)
   const users: readonly InputName[] = [
     ...(expectPlan === FROM_PULL_REQUEST ? (['expect-plan'] as const) : []),
     ...(notify ? (['notify'] as const) : []),

@@ -1,6 +1,6 @@
 import { type Desired, KEPT_INPUTS, type KeptInput, type Layout } from '../cluster/desired.js'
-import { type Asked, operationNeeds } from '../cluster/operations.js'
-import { type GivenPlaces, isWithin } from '../cluster/places.js'
+import { type OperationAndMode, operationNeeds } from '../cluster/operations.js'
+import { type GivenPaths, isWithin } from '../cluster/paths.js'
 import { ifComplete, type Form } from './form.js'
 import { choiceParser, parseServiceName, parseServiceUser, parseDirectory } from './parse.js'
 
@@ -81,7 +81,7 @@ export const placeProblem = (input: PlaceInput, path: string): string | undefine
 
 type Directories = Readonly<Record<DirectoryInput, string | undefined>>
 
-export const readLayout = (form: Form, asked: Asked | undefined): Layout | undefined => {
+export const readLayout = (form: Form, asked: OperationAndMode | undefined): Layout | undefined => {
   const directories: Directories = {
     'bin-dir': form.ask('bin-dir', parseDirectory),
     'ca-dir': form.ask('ca-dir', parseDirectory),
@@ -126,7 +126,7 @@ export const saysNone = (form: Form, input: KeptInput): boolean => form.text(inp
  */
 export const readInputsLeftToCluster = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
 ): Pick<Desired, 'leftOut' | 'ownLayout'> => {
   const leftOut = KEPT_INPUTS.filter((input) => !form.isSet(input))
   if (form.askOr('layout', choiceParser('layout'), '') !== 'own') return { leftOut }
@@ -135,7 +135,7 @@ export const readInputsLeftToCluster = (
   return { leftOut }
 }
 
-export const readTlsRequest = (form: Form, asked: Asked | undefined): Pick<Desired, 'tls'> => {
+export const readTlsRequest = (form: Form, asked: OperationAndMode | undefined): Pick<Desired, 'tls'> => {
   const tls = form.askOr('tls', choiceParser('tls'), '')
   if (!tls) return {}
   if (asked === undefined || asked.operation === 'deploy') return { tls }
@@ -144,7 +144,7 @@ export const readTlsRequest = (form: Form, asked: Asked | undefined): Pick<Desir
 }
 
 /** Returns the directories, service name, user and ports that the user has set, without defaults. */
-export const givenPlaces = (form: Form, { layout, etcd }: Desired): GivenPlaces => ({
+export const givenPlaces = (form: Form, { layout, etcd }: Desired): GivenPaths => ({
   ...(form.isSet('bin-dir') && { binDir: layout.binDir }),
   ...(form.isSet('ca-dir') && { caDir: layout.caDir }),
   ...(form.isSet('data-dir') && { dataDir: layout.dataDir }),

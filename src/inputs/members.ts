@@ -1,7 +1,7 @@
 import { detoursTo, isLoopbackAddress } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { type Member, type SshTarget, faultTolerance } from '../cluster/member.js'
-import { type Asked, operationNeeds } from '../cluster/operations.js'
+import { type OperationAndMode, operationNeeds } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { INVENTORY_LIMITS } from './inventory/model.js'
 import { parseList, listRows, findNameColumn } from './list.js'
@@ -27,7 +27,7 @@ export type HostsRead = Pick<Desired, 'members' | 'leaving'>
  */
 export const readMembers = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
   ssh: SshDefaults,
   ports: Ports,
 ): HostsRead | undefined => {

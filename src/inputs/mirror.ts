@@ -1,6 +1,6 @@
 /** `download-base-url`, which is public except for the login that it may contain. */
 import { unescape } from 'node:querystring'
-import { withoutEndingSlashes } from '../cluster/places.js'
+import { withoutTrailingSlashes } from '../cluster/paths.js'
 import { parseHttpUrl } from './parse.js'
 import { bad, badSecret, good, type Parsed } from './table.js'
 
@@ -16,7 +16,7 @@ export const parseBaseUrl = (text: string): Parsed<string> => {
   if (url === undefined) return refuse('is not a URL that begins with https:// or http://')
   if (/:\/\/.*:\/\//.test(text)) return refuse('contains more than one URL; there can be only one mirror')
   if (/[?#]/.test(text)) return refuse('contains a ? or #, after which no path can be added')
-  return good(withoutEndingSlashes(url.href))
+  return good(withoutTrailingSlashes(url.href))
 }
 
 const hasLogin = ({ username, password }: URL): boolean => username + password !== ''

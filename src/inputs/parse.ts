@@ -1,7 +1,7 @@
 import { bech32 } from '@scure/base'
 import { isIPv4, isIPv6 } from 'node:net'
 import type { EtcdFlag, DefragThreshold } from '../cluster/desired.js'
-import { SERVICE_NAME, withoutEndingSlashes } from '../cluster/places.js'
+import { SERVICE_NAME, withoutTrailingSlashes } from '../cluster/paths.js'
 import { checkSubject } from '../pki/der.js'
 import { parseDuration } from '../time/format.js'
 import type { Choices } from './spec-types.js'
@@ -291,7 +291,7 @@ const PATH_EXAMPLE = '/var/lib/etcd'
  */
 export const parseDirectory = (text: string): Parsed<string> => {
   if (!text.startsWith('/')) return bad(text, 'is not an absolute path: it must begin with /', PATH_EXAMPLE)
-  const path = withoutEndingSlashes(text)
+  const path = withoutTrailingSlashes(text)
   if (path === '') return bad(text, 'is the root of the file system, which cannot be intended', PATH_EXAMPLE)
   if (path.includes('%')) return bad(text, 'contains a %, which systemd would expand', PATH_EXAMPLE)
   if (/\s/.test(path)) return bad(text, 'contains a space', PATH_EXAMPLE)

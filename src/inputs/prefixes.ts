@@ -2,7 +2,7 @@
  * Reads a list of key prefixes. A key may contain anything that frames or separates the items of other lists,
  * so each line is kept as it stands, beside its other readings. The strings of a JSON list have no others.
  */
-import type { LineReading, UnclearLine } from '../cluster/keys/prefixes.js'
+import type { LineReading, AmbiguousLine } from '../cluster/keys/prefixes.js'
 import { withoutEnds } from '../text.js'
 import { BETWEEN_ITEMS, MARK, MAX_ITEMS, tryParseJson, unpackList } from './list.js'
 import { bad, good, type Parsed } from './table.js'
@@ -121,7 +121,7 @@ const otherReadingsOf = (line: string): readonly LineReading[] | undefined => {
 export interface PrefixList {
   /** Each line as it stands, and each string of a JSON list; none is empty or there twice. */
   readonly keys: readonly string[]
-  readonly unclear: readonly UnclearLine[]
+  readonly unclear: readonly AmbiguousLine[]
   /** Words of a comment that are probably prefixes, because YAML's `>` has joined the lines. */
   readonly hidden: readonly string[]
 }
@@ -148,7 +148,7 @@ export const parsePrefixes = (text: string): Parsed<PrefixList> => {
   if (!unpacked.ok)
     return { ok: false, faults: unpacked.faults.map((fault) => ({ ...fault, example: '["/a/", "/b/"]' })) }
   const lines = given.length > 1 && !jsonStrings(whole) ? contentLines(inBrackets(whole) ?? whole) : [whole]
-  const read = [...new Set(lines)].flatMap((line): readonly UnclearLine[] => {
+  const read = [...new Set(lines)].flatMap((line): readonly AmbiguousLine[] => {
     const strings = jsonStrings(line)
     if (strings) return strings.filter((one) => one !== '').map((one) => ({ line: one, readings: [] }))
     const readings = otherReadingsOf(line)

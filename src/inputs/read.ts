@@ -3,20 +3,20 @@ import {
   type DefragPolicy,
   type ForceNewCluster,
   type HealthPolicy,
-  type RollSettings,
+  type RolloutSettings,
   type SnapshotPolicy,
   type Desired,
   stayingAndLeavingMembers,
 } from '../cluster/desired.js'
 import { defaultMemberName, type Member } from '../cluster/member.js'
 import {
-  type Asked,
+  type OperationAndMode,
   operationNeeds,
-  operationWord,
+  operationName,
   operationAndMode,
-  OPERATION_WORDS,
+  OPERATION_VALUES,
 } from '../cluster/operations.js'
-import { withoutEndingSlashes, type GivenPlaces } from '../cluster/places.js'
+import { withoutTrailingSlashes, type GivenPaths } from '../cluster/paths.js'
 import type { Authority } from '../pki/authority.js'
 import type { Issuer } from '../pki/issuer.js'
 import type { Keyring } from '../ssh/keyring.js'
@@ -52,7 +52,10 @@ import { readProxyCommand, checkSshCertificate, readSsh, readSshDefaults, type S
 import { didYouMean, good, type SecretWords, type InputProblem, renderProblem } from './table.js'
 import { readUserInputs } from './users.js'
 
-export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPolicy | undefined => {
+export const readDefragPolicy = (
+  form: Form,
+  asked: OperationAndMode | undefined,
+): DefragPolicy | undefined => {
   const recoverSpace = form.ask('recover-space', parseBoolean)
   if (recoverSpace === true && asked !== undefined && asked.operation !== 'defrag')
     form.warnUnused('recover-space', 'only the defrag operation recovers a full database')
@@ -68,7 +71,7 @@ export const readDefragPolicy = (form: Form, asked: Asked | undefined): DefragPo
  */
 export const readForceNewCluster = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
   members: readonly Member[] | undefined,
 ): ForceNewCluster | undefined => {
   const member = form.askOr('force-new-cluster', parseMemberName, '')
@@ -125,14 +128,14 @@ export const readHealthPolicy = (form: Form): HealthPolicy | undefined => {
  * Reads `allow-downtime`, `soak`, `canary`, `max-write-gap` and the hooks around each member. Undefined if
  * one is malformed. Reports a `max-write-gap` without the canary.
  */
-export const readRollSettings = (form: Form): RollSettings | undefined => {
+export const readRollSettings = (form: Form): RolloutSettings | undefined => {
   const maxWriteGap = form.askOr('max-write-gap', durationUpTo(HOUR_MS, '2s'), 'none' as const)
   const canary = form.ask('canary', parseBoolean)
   if (canary === false && typeof maxWriteGap === 'number') {
     const rule = 'needs canary to be true; without it, no write gap is measured'
     form.fault('max-write-gap', { value: form.text('max-write-gap'), rule, example: '' })
   }
-  const settings = ifComplete<Omit<RollSettings, 'maxWriteGapMs'>>({
+  const settings = ifComplete<Omit<RolloutSettings, 'maxWriteGapMs'>>({
     allowDowntime: form.ask('allow-downtime', parseBoolean),
     soakMs: form.ask('soak', durationUpTo(24 * HOUR_MS, '5s', 0)),
     canary,
@@ -153,7 +156,7 @@ export const readSnapshotPolicy = (form: Form): SnapshotPolicy | undefined => {
   if (problem !== undefined) {
     form.fault('snapshot-dir', { value: dir ?? '', rule: problem, example: '/var/backups/etcd' })
   }
-  const data = withoutEndingSlashes(form.text('data-dir'))
+  const data = withoutTrailingSlashes(form.text('data-dir'))
   if (dir !== undefined && data !== '' && (dir === data || dir.startsWith(`${data}/`))) {
     const rule = 'is inside data-dir, which only etcd may use, and would be lost with it'
     form.fault('snapshot-dir', { value: dir, rule, example: '/var/backups/etcd' })
@@ -197,10 +200,10 @@ export const readEndpoints = (form: Form): readonly string[] | undefined => {
   return endpoints
 }
 
-export const checkHostsOrEndpoints = (form: Form, asked: Asked | undefined): void => {
+export const checkHostsOrEndpoints = (form: Form, asked: OperationAndMode | undefined): void => {
   const needs = operationNeeds(asked)
   if (asked === undefined || needs === undefined) return
-  const word = operationWord(asked)
+  const word = operationName(asked)
   const hosts = listRows(form.text('hosts')).length > 0
   const endpoints = listRows(form.text('endpoints')).length > 0
   const rejectHosts = (rule: string): void => form.fault('hosts', { value: '', rule, example: HOSTS_EXAMPLE })
@@ -233,7 +236,7 @@ export interface Commands {
 export interface Inputs {
   /** The requested state. It is frozen, and contains no secret. */
   readonly desired: Desired
-  readonly givenPlaces: GivenPlaces
+  readonly givenPlaces: GivenPaths
   readonly secrets: Secrets
   /** The SSH keys that were found on a person's own machine; absent if none were looked for. */
   readonly keyring?: Keyring
@@ -296,7 +299,7 @@ export interface InputOrigins {
  */
 const readOptionalSettings = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
   members: readonly Member[] | undefined,
 ): Pick<Desired, 'prune' | 'force' | 'maxFsyncMs' | 'moveData'> => {
   const prune = form.ask('prune', parseBoolean)
@@ -323,7 +326,7 @@ const readSshAccess = (form: Form, defaults: SshDefaults, needs: SshNeeds, now: 
  * the SSH proxy command separately. Problems are reported in the order of reading.
  */
 export const readDesired = (form: Form, env: RunnerEnvironment, now: Date, hasKeyring = false) => {
-  const word = form.ask('operation', oneOf(OPERATION_WORDS))
+  const word = form.ask('operation', oneOf(OPERATION_VALUES))
   const asked = word && operationAndMode(word, form.isSet('restore-keys'))
   reportEmptyGuards(form, asked, env)
   const sshDefaults = readSshDefaults(form)

@@ -1,7 +1,7 @@
 /** Parses `restore-from`. */
 import { basename, dirname } from 'node:path'
 import type { RestoreFrom } from '../cluster/data/snapshots.js'
-import { withoutEndingSlashes } from '../cluster/places.js'
+import { withoutTrailingSlashes } from '../cluster/paths.js'
 import { formatTimestamp } from '../time/format.js'
 import { bad, badSecret, good, type Parsed } from './table.js'
 
@@ -90,7 +90,7 @@ export const parseRestoreFrom = (
   const name = dirname(text) === snapshotDir ? basename(text) : text
   if (/^\w[\w.:+@=-]{0,199}$/.test(name)) return good({ kind: 'name', name })
   const [, member, path] = ON_HOST.exec(text) ?? []
-  if (path) return good({ kind: 'path', path: withoutEndingSlashes(path), ...(member && { member }) })
+  if (path) return good({ kind: 'path', path: withoutTrailingSlashes(path), ...(member && { member }) })
   return text.includes('/')
     ? bad(text, 'is not a file on this machine; a file on a host needs its absolute path', '/root/etcd.db')
     : bad(text, 'is not a file on this machine, latest, a time or a name in snapshot-dir', TIME_EXAMPLE)

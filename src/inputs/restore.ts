@@ -1,12 +1,12 @@
 /** Reads the inputs of `restore`, `reboot` and `destroy`, and `max-snapshot-age`. */
 import { existsSync } from 'node:fs'
 import { bech32 } from '@scure/base'
-import type { DestroyAsked, RestoreAsked } from '../cluster/data/snapshots.js'
+import type { DestroyRequest, RestoreRequest } from '../cluster/data/snapshots.js'
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
-import type { Asked, Operation } from '../cluster/operations.js'
-import { withoutEndingSlashes } from '../cluster/places.js'
-import type { RebootAsked } from '../cluster/roll/restarts.js'
+import type { OperationAndMode, Operation } from '../cluster/operations.js'
+import { withoutTrailingSlashes } from '../cluster/paths.js'
+import type { RebootRequest } from '../cluster/roll/restarts.js'
 import { type Form, ifComplete } from './form.js'
 import {
   durationUpTo,
@@ -54,7 +54,7 @@ export const readGoneMembers = (form: Form, members: readonly Member[]): readonl
  * operation `restore-keys` or with `overwrite`, because it must not lead to a restore of the whole cluster.
  * Warns of prefixes that a `#` hides.
  */
-const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | undefined) => {
+const readKeyPrefixes = (form: Form, { operation }: OperationAndMode, overwrite: boolean | undefined) => {
   const list = form.askOr('restore-keys', parsePrefixes, { keys: [], unclear: [], hidden: [] })
   if (list === undefined) return { keys: undefined }
   const { keys, unclear, hidden } = list
@@ -76,16 +76,20 @@ const readKeyPrefixes = (form: Form, { operation }: Asked, overwrite: boolean | 
  * Reads the inputs of `restore` and `restore-keys`, and reports their problems to the form.
  * `snapshot-identity` is only validated. Returns undefined if a needed value is missing or malformed.
  */
-const readRestore = (form: Form, asked: Asked, members: readonly Member[]): RestoreAsked | undefined => {
+const readRestore = (
+  form: Form,
+  asked: OperationAndMode,
+  members: readonly Member[],
+): RestoreRequest | undefined => {
   if (!form.isSet('restore-from')) {
     const rule = 'is empty: a restore needs a file on this machine, latest, a time or the name of a snapshot'
     form.fault('restore-from', { value: '', rule, example: 'latest' })
   }
-  const dir = withoutEndingSlashes(form.text('snapshot-dir'))
+  const dir = withoutTrailingSlashes(form.text('snapshot-dir'))
   const overwrite = form.ask('restore-overwrite', parseBoolean)
   const leases = form.askOr('restore-leases', choiceParser('restore-leases'), undefined)
   form.askOr('snapshot-identity', parseAgeIdentities, [])
-  return ifComplete<RestoreAsked>({
+  return ifComplete<RestoreRequest>({
     from: form.askOr('restore-from', (text) => parseRestoreFrom(text, dir, existsSync), undefined),
     confirm: form.askOr('confirm', parseClusterId, ''),
     gone: readGoneMembers(form, members),
@@ -96,12 +100,16 @@ const readRestore = (form: Form, asked: Asked, members: readonly Member[]): Rest
   })
 }
 
-const readDestroy = (form: Form, { mode }: Asked, members: readonly Member[]): DestroyAsked | undefined => {
+const readDestroy = (
+  form: Form,
+  { mode }: OperationAndMode,
+  members: readonly Member[],
+): DestroyRequest | undefined => {
   if (mode === 'do' && !form.isSet('confirm')) {
     const rule = 'is empty, and destroy needs the ID of the cluster; the plan-destroy operation shows it'
     form.fault('confirm', { value: '', rule, example: 'cdf818194e3a8c32' })
   }
-  return ifComplete<DestroyAsked>({
+  return ifComplete<DestroyRequest>({
     confirm: form.askOr('confirm', parseClusterId, ''),
     gone: readGoneMembers(form, members),
     removeData: form.ask('remove-data', parseBoolean),
@@ -136,8 +144,8 @@ const checkBackupByEndpoints = (form: Form): void => {
     if (form.isSet(input)) form.warnUnused(input, 'a backup with endpoints deletes nothing')
 }
 
-const readReboot = (form: Form): RebootAsked | undefined =>
-  ifComplete<RebootAsked>({
+const readReboot = (form: Form): RebootRequest | undefined =>
+  ifComplete<RebootRequest>({
     when: form.ask('reboot-when', choiceParser('reboot-when')),
     timeoutMs: form.ask('reboot-timeout', durationUpTo(24 * 3_600_000, '15m')),
   })
@@ -161,7 +169,7 @@ const warnOfUnusedInputs = (form: Form, operation: Operation): void => {
  */
 export const readOperationSpecificInputs = (
   form: Form,
-  asked: Asked | undefined,
+  asked: OperationAndMode | undefined,
   members: readonly Member[] = [],
 ): Pick<
   Desired,

@@ -1,5 +1,5 @@
 /** Keeps an empty variable from silently disabling an input that protects the cluster or its data. */
-import { type Asked, OPERATIONS } from '../cluster/operations.js'
+import { type OperationAndMode, OPERATIONS } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { itemsWithEmpty } from './list.js'
 import { pluginVariables } from './source.js'
@@ -17,7 +17,7 @@ export const unexpandedVariableOf = (input: InputName): string => variableOf(inp
  * error, which catches `--expect-plan "$DIGEST"` with an unset variable. An empty variable is only a warning,
  * because some pipelines leave it empty on purpose.
  */
-export const reportEmptyGuards = (form: Form, asked: Asked | undefined, env: Variables): void => {
+export const reportEmptyGuards = (form: Form, asked: OperationAndMode | undefined, env: Variables): void => {
   const risks = {
     'restore-keys': asked?.operation === 'restore' && 'the whole cluster would be replaced',
     'expect-plan': asked?.mode === 'do' && OPERATIONS[asked.operation].locks && 'any plan would be applied',

@@ -1,6 +1,6 @@
 /** Reads `user-passwords`. No problem quotes a line: any part of a malformed one may be a password. */
 import type { DeclaredUser } from '../cluster/auth/users.js'
-import type { Asked } from '../cluster/operations.js'
+import type { OperationAndMode } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { MAX_PASSWORD_LINES, type PasswordLine, passwordLinesIn } from './secret-text.js'
 import { emptySecretFault } from './table.js'
@@ -38,7 +38,7 @@ const whyBadPasswordLine = (
 export const checkUserPasswords = (
   form: Form,
   users: readonly DeclaredUser[],
-  { asked, switchesOn }: { readonly asked: Asked; readonly switchesOn: boolean },
+  { asked, switchesOn }: { readonly asked: OperationAndMode; readonly switchesOn: boolean },
 ): void => {
   const [text, ownName, ownPassword] = [
     form.text('user-passwords'),

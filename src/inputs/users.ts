@@ -1,8 +1,14 @@
 /** Reads `users` and `authentication`. */
-import { type DeclaredUser, type Grant, type Right, RIGHTS, ROOT } from '../cluster/auth/users.js'
+import {
+  type DeclaredUser,
+  type Grant,
+  type PermissionType,
+  PERMISSION_TYPES,
+  ROOT,
+} from '../cluster/auth/users.js'
 import type { Desired } from '../cluster/desired.js'
-import { settlePrefixes } from '../cluster/keys/prefixes.js'
-import { type Asked, operationWord } from '../cluster/operations.js'
+import { resolvePrefixes } from '../cluster/keys/prefixes.js'
+import { type OperationAndMode, operationName } from '../cluster/operations.js'
 import type { Form } from './form.js'
 import { parseBoolean } from './parse.js'
 import { ENDS_WITH_STAR, parsePrefixes } from './prefixes.js'
@@ -20,7 +26,7 @@ const MAX_CHARACTERS = 64 * 1024
 const USER_NAME = /^[^\s\p{C}=#-][^\p{C}=]{0,63}$/u
 
 const USERS_EXAMPLE = 'app: { readwrite: [/app/] }'
-const USER_KEYS = [...RIGHTS, 'root', 'login']
+const USER_KEYS = [...PERMISSION_TYPES, 'root', 'login']
 
 /** Records a problem. `value` is the part that is wrong, and never something that may be a password. */
 type Reject = (value: string, rule: string, example?: string) => void
@@ -68,11 +74,11 @@ const userOfEntry = ({ key: name, value }: TreeEntry, rejectAny: Reject): Declar
   if (usesPassword && name.includes(':')) reject('has a colon, so etcdctl cannot give it a password')
   if (!root.ok) reject('has a root that is neither true nor false')
   else if (name === ROOT && !isRoot) reject('must have root: true, as etcd requires')
-  const lists = entries.filter(({ key }) => RIGHTS.includes(key as Right))
+  const lists = entries.filter(({ key }) => PERMISSION_TYPES.includes(key as PermissionType))
   const grants = mergeGrants(
     lists.flatMap(({ key, value: list }) =>
       prefixesIn(list, (rule, example) => reject(`has in ${key} ${rule}`, example)).map((prefix) => ({
-        right: key as Right,
+        right: key as PermissionType,
         prefix,
       })),
     ),
@@ -91,7 +97,7 @@ const userOfEntry = ({ key: name, value }: TreeEntry, rejectAny: Reject): Declar
  * by prefix.
  */
 const mergeGrants = (grants: readonly Grant[]): readonly Grant[] => {
-  const rights = new Map<string, Right>()
+  const rights = new Map<string, PermissionType>()
   for (const { prefix, right } of grants)
     rights.set(prefix, (rights.get(prefix) ?? right) === right ? right : 'readwrite')
   return [...rights].sort(([a], [b]) => (a < b ? -1 : 1)).map(([prefix, right]) => ({ right, prefix }))
@@ -132,7 +138,7 @@ const prefixesIn = (tree: Tree, reject: (rule: string, example?: string) => void
     const next = `make each an item of a list; if it is one, write it as '["PREFIX"]'`
     return none(`a value that may be one prefix or several: ${next}`, AS_LIST)
   }
-  const { prefixes } = settlePrefixes(keys, unclear, () => false)
+  const { prefixes } = resolvePrefixes(keys, unclear, () => false)
   return prefixes.some((prefix) => /\p{C}/u.test(prefix) || Buffer.byteLength(prefix) > MAX_PREFIX_BYTES)
     ? none(`a prefix with an invisible character, or with more than ${MAX_PREFIX_BYTES} bytes`)
     : prefixes
@@ -146,11 +152,11 @@ export interface UserInputs {
 }
 
 /** Reads `users` and `authentication`, and checks that `user-passwords` and `etcd-user` agree with them. */
-export const readUserInputs = (form: Form, asked: Asked | undefined): UserInputs => {
+export const readUserInputs = (form: Form, asked: OperationAndMode | undefined): UserInputs => {
   const declared = form.askOr('users', parseUsers, [])
   const authentication = form.askOr('authentication', parseBoolean, 'stays' as const)
   if (asked?.operation !== 'deploy') {
-    const why = asked && `only a deploy sets it, and this is ${operationWord(asked)}`
+    const why = asked && `only a deploy sets it, and this is ${operationName(asked)}`
     // `client-certificates` takes the kind of login from `users`.
     if (why && form.isSet('users') && !form.isSet('client-certificates')) form.warnUnused('users', why)
     if (why && form.isSet('authentication')) form.warnUnused('authentication', why)

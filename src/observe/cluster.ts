@@ -144,7 +144,7 @@ export const observeMembersOutsideHosts = async (
 
 /**
  * Compares the members' data. `granted` names the members whose own certificate etcd accepted for a hash
- * request. Each member must have applied its log (see divergenceIn). A returned member list verifies that:
+ * request. Each member must have applied its log (see findDivergence). A returned member list verifies that:
  * the list is linearizable since 3.5, and older releases serve no client before they have applied their log
  * (server/embed/serve.go).
  */

@@ -1,6 +1,6 @@
 /** Compares the keys of a snapshot with those of a cluster, and counts the clients that they belong to. */
 import { createHash, type Hash } from 'node:crypto'
-import type { RestoreAsked } from '../cluster/data/snapshots.js'
+import type { RestoreRequest } from '../cluster/data/snapshots.js'
 import type { ClientCounter } from '../cluster/keys/clients.js'
 import {
   ALL_KEYS,
@@ -183,7 +183,7 @@ const newTally = (prefix: string): Tally => ({
 export const surveyPrefixes = async (
   { snapshot, cluster }: KeyStores,
   prefixes: readonly string[],
-  { overwrite, leases }: Pick<RestoreAsked, 'overwrite' | 'leases'>,
+  { overwrite, leases }: Pick<RestoreRequest, 'overwrite' | 'leases'>,
 ): Promise<readonly PrefixSurvey[]> => {
   let alive: ReadonlySet<string> | undefined
   const stateOf = async (saved: StoredKey, live: StoredKey | undefined): Promise<KeyState> => {

@@ -8,17 +8,17 @@ import {
   type StatusEntry,
 } from '../cluster/status/answers.js'
 import {
-  divergenceIn,
+  findDivergence,
   suggestsDivergence,
   type DataCompared,
   type DataSample,
   type Divergence,
   type Round,
-  askAtHashPace,
-  HASHED_BYTES,
+  queryAtHashPace,
+  FAST_HASH_BYTES,
   hashPaceFor,
   type HashPace,
-  judgeHashes,
+  evaluateHashes,
   type MemberHash,
   lowestRevision,
 } from '../cluster/status/divergence.js'
@@ -46,7 +46,7 @@ const HASH_TRIES = 5
 /** The number of times in a row that hashes must differ. A hash taken during a compaction may differ once. */
 const HASH_PROOFS = 3
 
-const TOO_LARGE = `a database is larger than ${HASHED_BYTES / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${shell`etcdctl endpoint hashkv --cluster`}`
+const TOO_LARGE = `a database is larger than ${FAST_HASH_BYTES / 1024 ** 2} MiB, and a member applies no writes while it hashes; at a quiet time, compare them with ${shell`etcdctl endpoint hashkv --cluster`}`
 
 /**
  * Compares the voters' data by statuses and key hashes. Large databases are hashed only if the statuses
@@ -89,7 +89,7 @@ const NO_DOUBT: Recheck = { divergence: undefined, doubtful: false }
  * Requests the voters' statuses up to four more times, after the first statuses suggested that their data
  * differs. Returns whether every new round suggests that too, and any divergence that these rounds confirm.
  * The first statuses are not conclusive, because a member may not have applied its log yet (see
- * divergenceIn).
+ * findDivergence).
  */
 const recheckStatuses = async (
   voters: readonly DataMember[],
@@ -104,7 +104,7 @@ const recheckStatuses = async (
     if (round.length < 2 || !suggestsDivergence(round)) return NO_DOUBT
     rounds.push(round)
   }
-  return { divergence: divergenceIn(rounds), doubtful: true }
+  return { divergence: findDivergence(rounds), doubtful: true }
 }
 
 /**
@@ -150,12 +150,12 @@ export const compareHashes = async (
   let proofs = 0
   for (let triesLeft = HASH_TRIES; triesLeft > 0; triesLeft--) {
     const at = revision
-    const answers = await askAtHashPace(voters, pace, (some) => queries.hashes(some, at))
+    const answers = await queryAtHashPace(voters, pace, (some) => queries.hashes(some, at))
     const failed = answers.findIndex((answer) => !answer.ok)
     const newest = answers.flatMap((answer) => (answer.ok ? [answer.value.revision] : []))
     const common = at === NEWEST ? commonValue(newest) : at
     const hashes = memberHashes(voters, answers)
-    const verdict = common === undefined ? UNCLEAR : judgeHashes(hashes, common)
+    const verdict = common === undefined ? UNCLEAR : evaluateHashes(hashes, common)
     if (verdict.kind === 'differ' && ++proofs === HASH_PROOFS) return { divergence: verdict.divergence }
     if (verdict.kind !== 'differ') {
       const answer = answers[failed]

@@ -1,7 +1,7 @@
 /** Completes the facts of members that were found, with those that the facts script must not read as root. */
-import { changedByRecord, type RecordedChanges } from '../cluster/facts/loaded.js'
+import { changedByRecord, type RecordedChanges } from '../cluster/facts/file-changes.js'
 import type { AdoptedHost, HostObserved } from '../cluster/observed-host.js'
-import { dataDirOnHost, unitName } from '../cluster/places.js'
+import { dataDirOnHost, unitName } from '../cluster/paths.js'
 import type { Site } from '../host/site.js'
 import { queryFreeSpace } from '../host/snapshot.js'
 

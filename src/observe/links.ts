@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
-import { bindAddresses, EVERY_ADDRESS, peerAddressOf, throughDetours } from '../cluster/addresses.js'
+import { bindAddresses, EVERY_ADDRESS, peerAddressOf, applyDetours } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { bareHost, hasPeerUrl, type Member, portOf, urlHostname } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
@@ -127,7 +127,7 @@ export const observeLinks = async (
  * the address is at fault, which other checks report.
  */
 const blockedOwnPort = async ({ member, site }: SeenHost): Promise<readonly PeerLink[]> => {
-  const address = throughDetours(site.detours, member.address)
+  const address = applyDetours(site.detours, member.address)
   const tryPort = (url: string) => tryConnection(site, address, portOf(url), undefined)
   const found = await tryPort(member.clientUrl)
   if (found.outcome !== 'failed' || (await tryPort(member.peerUrl)).outcome === 'failed') return []

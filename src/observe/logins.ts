@@ -3,7 +3,7 @@
  * transaction before it runs one (server/etcdserver/apply_auth.go, checkTxnAuth). A deletion in the branch
  * that is never taken therefore verifies the write permission, and changes nothing.
  */
-import { type Credential, type DeclaredUser, includesRight } from '../cluster/auth/users.js'
+import { type Credential, type DeclaredUser, grantsAccess } from '../cluster/auth/users.js'
 import { type Bytes, prefixRange, showPrefix } from '../cluster/keys/keys.js'
 import { portOf } from '../cluster/member.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
@@ -36,7 +36,7 @@ const keyBelow = (prefix: string): Bytes => prefixRange(`${prefix}${TRIED}`).fro
 export const trialsOf = (user: DeclaredUser, all: readonly DeclaredUser[]): readonly Trial[] => {
   if (user.isRoot) return [{ what: 'use the permissions of the role root', isAllowed: true }]
   const prefixesFor = (right: 'read' | 'write'): readonly string[] =>
-    user.grants.filter((grant) => includesRight(grant, right)).map(({ prefix }) => prefix)
+    user.grants.filter((grant) => grantsAccess(grant, right)).map(({ prefix }) => prefix)
   const elsewhere = [...[user, ...all].flatMap(({ grants }) => grants.map(({ prefix }) => prefix)), '/', '~']
   const denied = (right: 'read' | 'write'): readonly Trial[] => {
     const allowed = prefixesFor(right)

@@ -1,5 +1,5 @@
 /** Checks that the hosts can resolve the names that new and moving members will advertise. */
-import { peerAddressOf, throughDetours, type UnresolvedName } from '../cluster/addresses.js'
+import { peerAddressOf, applyDetours, type UnresolvedName } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress, urlHostname } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
@@ -34,7 +34,7 @@ export const observeUnresolvedNames = async (
   const changing = staying.filter((seen) => isNewOrMoving(seen, cluster))
   const peers = changing.map(({ member }) => peerAddressOf(member))
   const lookups = staying.map((seen) => {
-    const own = changing.includes(seen) ? [throughDetours(seen.site.detours, seen.member.address)] : []
+    const own = changing.includes(seen) ? [applyDetours(seen.site.detours, seen.member.address)] : []
     return unresolvedNamesOn(
       seen.site,
       [...new Set([...peers, ...own])].filter((name) => !isIpAddress(name)),

@@ -1,6 +1,6 @@
 /** Inspects the hosts' routes in a cluster whose members are in several networks. */
 import { isIPv4, isIPv6 } from 'node:net'
-import { hasAddressWords, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
+import { hasAddressOptions, type HostNetwork, peerAddressOf } from '../cluster/addresses.js'
 import type { Desired } from '../cluster/desired.js'
 import { hasPeerUrl, isIpAddress } from '../cluster/member.js'
 import type { ClusterObserved } from '../cluster/observed.js'
@@ -21,7 +21,7 @@ export const observeNetworks = async (
   const configures = operationNeeds(desired)?.configuresMembers !== false
   const addresses = hosts.map(({ member }) => member.address)
   const isMixed = addresses.some(isIPv4) && addresses.some(isIPv6)
-  if (!configures || !(isMixed || hosts.some(({ member }) => hasAddressWords(member)))) return undefined
+  if (!configures || !(isMixed || hosts.some(({ member }) => hasAddressOptions(member)))) return undefined
   const urls = [
     ...hosts.map(({ member }) => member.peerUrl),
     ...(cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls).filter((url) => URL.canParse(url)),
@@ -38,5 +38,5 @@ export const movesToUntriedAddress = (
   cluster !== undefined &&
   hosts.some(
     ({ member }) =>
-      hasAddressWords(member) && !cluster.members.some((row) => hasPeerUrl(row, member.peerUrl)),
+      hasAddressOptions(member) && !cluster.members.some((row) => hasPeerUrl(row, member.peerUrl)),
   )

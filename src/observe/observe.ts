@@ -4,7 +4,7 @@ import type { V2Keys } from '../cluster/keys/v2-keys.js'
 import { type Member, portOf } from '../cluster/member.js'
 import type { AdoptedHost, HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { ClusterObserved, UpgradeFacts, V2Fact, Observed } from '../cluster/observed.js'
-import { walFolder } from '../cluster/places.js'
+import { walDirFlag } from '../cluster/paths.js'
 import { compareMinors, minorOf } from '../cluster/version.js'
 import { statusAsStranger } from '../etcd/api/etcdctl.js'
 import { parseAuthenticationStatus } from '../etcd/api/replies.js'
@@ -128,7 +128,7 @@ const v2DataEvidence = (
 
 /** Runs etcd's own check for v2 data on a 3.5 member. Never throws: an error gives `unknown`. */
 const runV2Check = async ({ member, site }: SeenHost): Promise<V2Fact> => {
-  const command = checkV2Store({ dataDir: site.layout.dataDir, walDir: walFolder(site.layout) })
+  const command = checkV2Store({ dataDir: site.layout.dataDir, walDir: walDirFlag(site.layout) })
   try {
     return { member: member.name, ...parseV2Check(await runEtcdctl(site, command)) }
   } catch (error) {

@@ -10,7 +10,7 @@ import {
   lastWalEntry,
   peerUrlsInLogEntry,
   peerUrlsInRaftSnapshot,
-  type PeerUrlsSet,
+  type MemberPeerUrls,
   walIdentity,
 } from '../etcd/storage/wal.js'
 import { type DataExcerpts, databasePath, readDataExcerpts } from '../host/data.js'
@@ -91,7 +91,7 @@ const readOfflineData = async (
 const movesOf = (
   { host, raftSnapshot }: HostWithRaftSnapshot,
   { moves }: DataExcerpts,
-): readonly PeerUrlsSet[] =>
+): readonly MemberPeerUrls[] =>
   minorOf(host.binaries.etcd?.version ?? '') === '3.5'
     ? [...peerUrlsInRaftSnapshot(raftSnapshot), ...moves.flatMap(peerUrlsInLogEntry)]
     : []

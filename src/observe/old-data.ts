@@ -1,4 +1,4 @@
-import { formerPath, type OldData, timeSetAside } from '../cluster/data/old-data.js'
+import { formerPath, type OldData, oldDataTime } from '../cluster/data/old-data.js'
 import { readDatabase } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
 import { listOldFolders, type OldFolder } from '../host/old-data.js'
@@ -12,7 +12,7 @@ export const oldDataOn = async (
   session: HostSession,
   ...where: [Parameters<typeof listOldFolders>[1], stateDir?: string]
 ): Promise<readonly OldData[]> => {
-  const folders = (await listOldFolders(session, ...where)).filter(({ path }) => timeSetAside(path) !== '')
+  const folders = (await listOldFolders(session, ...where)).filter(({ path }) => oldDataTime(path) !== '')
   const endingOf = ({ path }: OldFolder): string => path.slice(formerPath(path).length)
   return folders.map((folder) => {
     const { path, size, isShared } = folder
@@ -22,7 +22,7 @@ export const oldDataOn = async (
       member: session.member,
       name: path.slice(path.lastIndexOf('/') + 1),
       path,
-      time: timeSetAside(path),
+      time: oldDataTime(path),
       size,
       clusterId: logs.flatMap(({ logHead }) => walIdentity(logHead)?.clusterId ?? [])[0] ?? '',
       ...revisionAndIndexOf(folder),

@@ -7,7 +7,7 @@ import {
 } from '../cluster/status/raft-members.js'
 import { rejectedPeers } from '../etcd/exit-reason.js'
 import { knownMembers } from '../etcd/storage/database.js'
-import { membersInSnapshot, membersSwitchedTo, type SnapshotMembers } from '../etcd/storage/wal.js'
+import { membersInSnapshot, parseConfigSwitch, type SnapshotMembers } from '../etcd/storage/wal.js'
 import { readMemberRows } from '../host/data.js'
 import { type RaftNow, readRaftNow, readRaftSnapshot } from '../host/raft-members.js'
 import { rejectedConnections } from '../host/service.js'
@@ -59,7 +59,7 @@ const currentRaftMembers = (
   snapshot: SnapshotMembers | undefined,
 ): RaftMembers | undefined => {
   if (evidence === 'snapshot') return snapshot?.raft
-  return evidence === 'unknown' ? undefined : membersSwitchedTo(evidence.line)
+  return evidence === 'unknown' ? undefined : parseConfigSwitch(evidence.line)
 }
 
 /**

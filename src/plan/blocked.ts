@@ -1,5 +1,5 @@
 import type { Observed } from '../cluster/observed.js'
-import { type Operation, operationWord } from '../cluster/operations.js'
+import { type Operation, operationName } from '../cluster/operations.js'
 import { describeDivergence, DIVERGED, DIVERGED_NEXT } from '../cluster/status/divergence.js'
 import type { CaStep } from '../cluster/target.js'
 import {
@@ -44,7 +44,7 @@ const STATE_AFTER_CA_STEP: Readonly<Record<CaStep, string>> = {
 }
 
 export const planAgain = (operation: Operation): NextStep => {
-  const word = operationWord({ operation, mode: 'plan' })
+  const word = operationName({ operation, mode: 'plan' })
   return {
     next: `run the ${word} operation again, review it, and give its plan-digest`,
     nextRun: runOf(word),

@@ -2,7 +2,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { HostObserved } from '../cluster/observed-host.js'
-import type { MendsLinks } from '../cluster/status/peer-links.js'
+import type { LinksFixedByRestart } from '../cluster/status/peer-links.js'
 import type { Message } from '../message.js'
 import type { HostFinding } from './findings.js'
 import type { PlannedUnit, Finding } from './plan.js'
@@ -18,7 +18,7 @@ export interface MemberChange {
   readonly cutOff: boolean
   readonly leads: boolean
   /** The missing connections that its restart repairs; undefined if none. */
-  readonly mendsLinks: MendsLinks | undefined
+  readonly mendsLinks: LinksFixedByRestart | undefined
   /** The version that it runs, X.Y.Z; empty if unknown. */
   readonly version: string
   /** Set if it stays on `version`, whatever the target's release is. */

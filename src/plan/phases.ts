@@ -3,7 +3,7 @@ import type { Desired } from '../cluster/desired.js'
 import type { Observed } from '../cluster/observed.js'
 import { nextNameStep } from './certificates/common-name.js'
 import { withoutIneffectiveLimit } from './change/rollout.js'
-import { withSourcesKept } from './members/networks.js'
+import { withSourceAddressesKept } from './members/networks.js'
 import * as changes from './phases/changes.js'
 import * as checks from './phases/checks.js'
 import { planOtherOperation } from './phases/other-operations.js'
@@ -54,7 +54,7 @@ const PHASES: readonly Phase[] = [
 
 /** Plans or refuses the next step of a run. Users and authentication change last, in the final step. */
 export const planNextStep = (inputs: Desired, observed: Observed, options: PlanOptions): PlanFor => {
-  const asked = withSourcesKept(withoutIneffectiveLimit(inputs), observed)
+  const asked = withSourceAddressesKept(withoutIneffectiveLimit(inputs), observed)
   const marked = (step: PlanFor): PlanFor => withPointOfNoReturn(step, asked, observed, options.now)
   const other = planOtherOperation(asked, observed, options.now)
   const step = other

@@ -1,7 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { HostObserved, HandshakeFact } from '../cluster/observed-host.js'
 import type { Observed, OfflineData } from '../cluster/observed.js'
-import { operationAndMode, type OperationWord, operationWord } from '../cluster/operations.js'
+import { operationAndMode, type OperationName, operationName } from '../cluster/operations.js'
 import {
   NOT_SHOWN,
   redactConfigLines,
@@ -11,7 +11,7 @@ import {
 } from '../etcd/settings/hidden.js'
 
 /** The inputs, with operation and mode in one word. */
-type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationWord }
+type RecordedDesired = Omit<Desired, 'operation' | 'mode'> & { readonly operation: OperationName }
 
 interface RecordedHost extends HostObserved {
   readonly handshake?: never
@@ -45,7 +45,7 @@ export const recordFacts = (desired: Desired, observed: Observed, now: Date): Re
   const shown = {
     desired: {
       ...others,
-      operation: operationWord({ operation, mode }),
+      operation: operationName({ operation, mode }),
       roll: { ...roll, beforeMember: hideHook(roll.beforeMember), afterMember: hideHook(roll.afterMember) },
     },
     observed: withoutSecrets(observed),

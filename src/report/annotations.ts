@@ -5,7 +5,7 @@ import { inert } from '../text.js'
 /** The number of annotations that GitHub shows per level and step (its docs: "workflow commands"). */
 const MAX_SHOWN = 10
 
-/** Annotations of one level, never more than are shown. */
+/** Collects annotations of one level, and stays within GitHub's limit. */
 export interface Annotations {
   /** Shows a message now, or holds it back near the limit. Ignores duplicates. */
   add(message: Message): void
@@ -24,7 +24,7 @@ export const limitedAnnotations = (
 ): Annotations => {
   const all: Message[] = []
   const texts: string[] = []
-  let ended = 0
+  let shownCount = 0
   return {
     all,
     add: (message) => {
@@ -35,8 +35,8 @@ export const limitedAnnotations = (
       if (all.length < limit) show(text)
     },
     end: () => {
-      const rest = texts.slice(Math.max(limit - 1, ended))
-      ended = all.length
+      const rest = texts.slice(Math.max(limit - 1, shownCount))
+      shownCount = all.length
       if (rest.length === 1) show(rest[0]!)
       if (rest.length > 1) show(`${rest.length} more:\n- ${rest.join('\n- ')}`)
     },

@@ -28,7 +28,7 @@ const MAIN_CHANGES: readonly Phrase[] = [
   [['disarm'], () => 'cleared the NOSPACE alarm'],
 ]
 
-/** These usually serve a main change, so they are listed only if there is none. */
+/** These changes usually support a main change, so they are listed only if there is none. */
 const MINOR_CHANGES: readonly Phrase[] = [
   [
     ['revert-leftovers', 'revert-authentication', 'resume', 'finish-turns'],
@@ -45,7 +45,7 @@ const MINOR_CHANGES: readonly Phrase[] = [
 
 export const describeChangesMade = (outcome: Outcome): string => {
   const stages = appliedStages(outcome)
-  const phrased = (phrases: readonly Phrase[]): readonly string[] =>
+  const describeMatching = (phrases: readonly Phrase[]): readonly string[] =>
     phrases.flatMap(([kinds, text]) => {
       const { size } = new Set(membersIn(stages, ...kinds))
       return size === 0 ? [] : text(count(size, 'member'))
@@ -53,10 +53,10 @@ export const describeChangesMade = (outcome: Outcome): string => {
   const main = [
     ...creationClauses(outcome),
     ...rollingChangeClauses(outcome, stages),
-    ...phrased(MAIN_CHANGES),
+    ...describeMatching(MAIN_CHANGES),
     ...accessChangeClauses(stages),
   ]
-  return (main.length > 0 ? main : phrased(MINOR_CHANGES)).join(', ') || 'applied the plan'
+  return (main.length > 0 ? main : describeMatching(MINOR_CHANGES)).join(', ') || 'applied the plan'
 }
 
 const creationClauses = (outcome: Outcome): readonly string[] => {
@@ -65,7 +65,7 @@ const creationClauses = (outcome: Outcome): readonly string[] => {
   return [`created cluster ${clusterId} with ${count(endpoints.length, 'member')} on etcd ${version}`]
 }
 
-/** The first part that a restart has changed gives its description. */
+/** A restart is described by the first of these parts that it changed. */
 const RESTART_PURPOSES: readonly (readonly [Restarted, string])[] = [
   ['layout', ' in the new layout'],
   ['address', ' with new URLs'],
@@ -80,7 +80,7 @@ const rollingChangeClauses = (outcome: Outcome, stages: readonly Stage[]): reado
     const done = roll?.rolled.length ?? 0
     return done === 0 ? [] : [`${operation}ed ${count(done, operation === 'reboot' ? 'host' : 'member')}`]
   }
-  // Earlier steps of a stage restart all members, but only the limited one reaches the requested version.
+  // With `stop-after`, earlier steps restart all members, but only the last reaches the requested version.
   const staged =
     plan?.kind === 'ready' ? stepsIn(plan).find(({ rollout, upgrade }) => rollout && upgrade) : undefined
   const items = (staged?.stages ?? stages).flatMap((stage) => (stage.kind === 'roll' ? stage.items : []))

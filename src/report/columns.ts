@@ -4,8 +4,8 @@ export const TABLE_WIDTH = 80
 const INDENT = '  '
 
 /**
- * Aligns rows below a heading. If the table is too wide, the columns move closer. If that is not enough, the
- * heading and each row continue on indented lines. No cell is ever cut, because names get copied.
+ * Aligns rows below a heading. If the table is too wide, the gap between columns shrinks. If that is not
+ * enough, each row continues on indented lines. No cell is truncated, because users copy names from it.
  */
 export const alignedColumns = (
   heading: readonly string[],

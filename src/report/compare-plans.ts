@@ -1,7 +1,7 @@
 /** Compares two plans in their JSON form by what they do. */
 import { isObjectOrArray } from './publish.js'
 
-/** Text for people, which any release may reword. */
+/** Fields with text for people, which any release may reword. */
 const WORDING = [
   'summary',
   'reason',
@@ -44,20 +44,20 @@ export const comparePlans = (reported: object, replayed: object): PlanComparison
     }
   }
   compare(
-    substanceOf({ ...EMPTY_FIELDS, ...reported }),
-    substanceOf({ ...EMPTY_FIELDS, ...replayed }),
+    withoutWording({ ...EMPTY_FIELDS, ...reported }),
+    withoutWording({ ...EMPTY_FIELDS, ...replayed }),
     'plan',
   )
   return { differences, unreported: [...unreported] }
 }
 
-const substanceOf = (value: unknown): unknown => {
+const withoutWording = (value: unknown): unknown => {
   if (!isObjectOrArray(value)) return value
-  if (Array.isArray(value)) return value.map(substanceOf)
+  if (Array.isArray(value)) return value.map(withoutWording)
   return Object.fromEntries(
     Object.entries(value)
       .filter(([name, inner]) => inner !== undefined && !WORDING.includes(name) && !DERIVED.includes(name))
-      .map(([name, inner]) => [name, substanceOf(inner)]),
+      .map(([name, inner]) => [name, withoutWording(inner)]),
   )
 }
 

@@ -1,4 +1,4 @@
-/** Draws the result of `diagnose`, for the log and for the summary page. Both show the same tables. */
+/** Renders the result of `diagnose` for the log and for the summary page. Both show the same tables. */
 import { punctuate } from '../advised-command.js'
 import { shortSize } from '../cluster/sizes.js'
 import {
@@ -16,12 +16,12 @@ import { formatAge } from '../time/format.js'
 import { TABLE_WIDTH } from './columns.js'
 import { block, escapeMarkdown, list, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
-import { labelled } from './status-table.js'
+import { labelledLines } from './status-table.js'
 
 /** A table: its heading, then its rows. */
 type Grid = readonly (readonly string[])[]
 
-const BEFORE_SHARING =
+const SHARING_WARNING =
   'The JSON report contains key names, but no values. Key names can be sensitive, so review the report before you share it.'
 
 export const diagnosisHeadline = ({ diagnosis }: Outcome): string => {
@@ -138,10 +138,10 @@ const memberGrid = ({ members }: Diagnosis): Grid => {
 /** Renders a diagnosis for the summary page: the findings first, then the figures. */
 export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
   if (diagnosis === undefined) return []
-  const drawn = ([head = [], ...rows]: Grid): Piece => table(head, rows)
+  const toTable = ([head = [], ...rows]: Grid): Piece => table(head, rows)
   const [prefixes, ...keys] = spaceGrids(diagnosis)
   const facts = databaseFacts(diagnosis).map(([label, text]) => `${label}: ${text}`)
-  const listed = (title: string, items: readonly string[]) =>
+  const listSection = (title: string, items: readonly string[]) =>
     items.length > 0 ? [block(title), list(items)] : []
   return [
     ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
@@ -154,15 +154,15 @@ export const diagnosisSection = ({ diagnosis }: Outcome): readonly Piece[] => {
           ]
         : []),
     ]),
-    ...listed('### Not checked', diagnosis.unchecked),
-    ...listed('### Space', facts),
-    ...(prefixes ? [drawn(prefixes)] : []),
-    { title: '<b>Single keys</b>', pieces: keys.map(drawn) },
+    ...listSection('### Not checked', diagnosis.unchecked),
+    ...listSection('### Space', facts),
+    ...(prefixes ? [toTable(prefixes)] : []),
+    { title: '<b>Single keys</b>', pieces: keys.map(toTable) },
     block('### Members'),
-    drawn(memberGrid(diagnosis)),
+    toTable(memberGrid(diagnosis)),
     block(escapeMarkdown(timeLegend(diagnosis))),
-    ...listed('### Notes', diagnosis.notes),
-    block(BEFORE_SHARING),
+    ...listSection('### Notes', diagnosis.notes),
+    block(SHARING_WARNING),
   ]
 }
 
@@ -182,23 +182,24 @@ const gridLines = (grid: Grid, isNumber: (column: number) => boolean): Lines => 
 
 const memberGridLines = (diagnosis: Diagnosis): Lines => {
   const { members } = diagnosis
-  const drawn = (some: readonly MemberExamined[]): Lines =>
+  const render = (some: readonly MemberExamined[]): Lines =>
     gridLines(memberGrid({ ...diagnosis, members: some }), () => false)
   const groups: MemberExamined[][] = []
   for (const member of members) {
     const last = groups.at(-1)
-    const fits = last && drawn([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= TABLE_WIDTH)
+    const fits =
+      last && render([...last, member]).every(([piece]) => (piece?.text.length ?? 0) <= TABLE_WIDTH)
     if (fits) last.push(member)
     else groups.push([member])
   }
-  return groups.flatMap(drawn)
+  return groups.flatMap(render)
 }
 
 /** Renders a diagnosis for the log: the figures first, so that it ends with the findings. */
 export const diagnosisLines = ({ diagnosis }: Outcome): Lines => {
   if (diagnosis === undefined) return []
   const faint = (label: string, texts: readonly string[]): Lines =>
-    texts.flatMap((text) => labelled(label, { text, tone: 'faint' }))
+    texts.flatMap((text) => labelledLines(label, { text, tone: 'faint' }))
   return [
     [],
     // Names of keys come last in their rows, because they may be long.
@@ -206,14 +207,14 @@ export const diagnosisLines = ({ diagnosis }: Outcome): Lines => {
       gridLines(grid, (at) => at < grid[0]!.length - 1 && grid[0]![at] !== BAR_LEGEND),
     ),
     ...memberGridLines(diagnosis),
-    ...databaseFacts(diagnosis).flatMap(([label, text]) => labelled(label, { text })),
-    ...faint('Note', [timeLegend(diagnosis), ...diagnosis.notes, BEFORE_SHARING]),
-    ...diagnosis.unchecked.flatMap((text) => labelled('Not checked', { text, tone: 'warning' })),
+    ...databaseFacts(diagnosis).flatMap(([label, text]) => labelledLines(label, { text })),
+    ...faint('Note', [timeLegend(diagnosis), ...diagnosis.notes, SHARING_WARNING]),
+    ...diagnosis.unchecked.flatMap((text) => labelledLines('Not checked', { text, tone: 'warning' })),
     ...diagnosis.findings.flatMap(({ cause, evidence, next }) => [
       [],
-      ...labelled('Cause', { text: cause, tone: 'bad' }),
-      ...(evidence ? labelled('Evidence', { text: evidence }) : []),
-      ...(next ? labelled('Next', { text: next }) : []),
+      ...labelledLines('Cause', { text: cause, tone: 'bad' }),
+      ...(evidence ? labelledLines('Evidence', { text: evidence }) : []),
+      ...(next ? labelledLines('Next', { text: next }) : []),
     ]),
     [],
   ]

@@ -45,7 +45,7 @@ const fieldLines = (label: string, clauses: readonly (string | undefined)[]): re
   return sentences.length === 0 ? [] : hangingLines(`${label}:`.padEnd(LABEL_WIDTH), sentences.join('\n'))
 }
 
-/** The command is the first problem's. It has its own line, which is never wrapped. */
+/** Prints the command of the first problem on a line of its own, which is never wrapped. */
 const nextLines = (
   problems: readonly [Problem, ...Problem[]],
   commandFor?: CommandFor,

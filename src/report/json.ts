@@ -22,7 +22,7 @@ import { asReported, membersIn, type ReportedStage } from '../plan/stage.js'
 import type { Outcome, RunResults } from './outcome.js'
 import { published } from './publish.js'
 import { type Recorded, recordedJson } from './recorded.js'
-import { statusAtAGlance } from './status-table.js'
+import { statusOfOutcome } from './status-table.js'
 
 /**
  * A plan in the report and the output `plan`. `summary` and `steps` cover the run, the rest its first step.
@@ -236,7 +236,7 @@ const allFields = (outcome: Outcome): ReportDocument => ({
   defragmented: outcome.defragmented ?? null,
   phases: outcome.phases ?? null,
   verdict: outcome.verdict ? { ...outcome.verdict, problems: problemTexts(outcome.verdict.problems) } : null,
-  ...(outcome.readings && { status: statusAtAGlance(outcome) }),
+  ...(outcome.readings && { status: statusOfOutcome(outcome) }),
   ...(outcome.diagnosis && { diagnosis: outcome.diagnosis }),
   plan: outcome.plan ? planDocument(outcome.plan) : null,
   planDigest: outcome.planDigest ?? null,

@@ -10,7 +10,7 @@ interface Check {
   /** The duration; absent if nothing was measured. */
   readonly ms?: number | undefined
   /** The reasons for a failure, one line each; empty if the check passed. */
-  readonly faults: readonly string[]
+  readonly failures: readonly string[]
 }
 
 /** Renders the outcome as a JUnit document for GitLab and Jenkins. */
@@ -44,7 +44,7 @@ const listChecks = ({ operation, verdict, failure, timings }: Outcome): readonly
     suite: 'endpoints',
     name: endpoint,
     ms: tookMs,
-    faults: healthy ? [] : [error],
+    failures: healthy ? [] : [error],
   })),
   ...(verdict === undefined
     ? []
@@ -52,27 +52,27 @@ const listChecks = ({ operation, verdict, failure, timings }: Outcome): readonly
         {
           suite: 'cluster',
           name: 'is healthy',
-          faults: problemTexts(verdict.problems),
+          failures: problemTexts(verdict.problems),
         } satisfies Check,
       ]),
   {
     suite: 'run',
     name: operation,
     ms: timings.reduce((sum, { ms }) => sum + ms, 0),
-    faults: failure === undefined ? [] : failureLines(failure),
+    failures: failure === undefined ? [] : failureLines(failure),
   },
 ]
 
-const isFailedCheck = ({ faults }: Check): boolean => faults.length > 0
+const isFailedCheck = ({ failures }: Check): boolean => failures.length > 0
 
 const renderTestcase = (check: Check): readonly string[] => {
-  const { suite, name, ms, faults } = check
+  const { suite, name, ms, failures } = check
   const time = ms === undefined ? {} : { time: (ms / 1000).toFixed(3) }
   const start = `    <testcase${xmlAttributes({ classname: `etcd-deploy.${suite}`, name, ...time })}`
   return isFailedCheck(check)
     ? [
         `${start}>`,
-        `      <failure${xmlAttributes({ message: faults[0] ?? '' })}>${escapeXml(faults.join('\n'))}</failure>`,
+        `      <failure${xmlAttributes({ message: failures[0] ?? '' })}>${escapeXml(failures.join('\n'))}</failure>`,
         '    </testcase>',
       ]
     : [`${start}/>`]

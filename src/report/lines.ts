@@ -11,25 +11,25 @@ import { describeChangesMade, hasCreatedCluster } from './changes.js'
 import { diagnosisHeadline } from './diagnosis.js'
 import type { CommandFor } from './next-run.js'
 import type { CommitLatency, Outcome, SnapshotTaken } from './outcome.js'
-import { effectsOnClients, type Gates, planOverview, stepsToShow } from './overview.js'
+import { effectsOnClients, type GateSettings, planOverview, stepsToShow } from './overview.js'
 import { undoOrDeleteLines, snapshotListingLine, restoredLine } from './snapshots.js'
 import {
   allMemberNames,
-  type Answer,
+  type OverviewItem,
   describeImpact,
   foldHousekeeping,
   mergeFileChanges,
   mergeSentences,
   obstaclesOf,
-  type ReadyShown,
+  type ShownReadyPlan,
   stageLines,
-} from './steps.js'
+} from './plan-steps.js'
 
 /**
  * Renders a plan for the log: its overview and the work of each step, or else every obstacle. A line that is
  * the same for several members is printed once.
  */
-export const planLines = (plan: ShownPlan, gates?: Gates): readonly string[] =>
+export const planLines = (plan: ShownPlan, gates?: GateSettings): readonly string[] =>
   plan.kind === 'blocked'
     ? blockedPlanLines(plan)
     : [plan.summary, ...overviewLines(plan, gates), ...planDetailLines(plan)]
@@ -39,22 +39,22 @@ const blockedPlanLines = (plan: BlockedPlan): readonly string[] => [
   ...obstaclesOf(plan).map(({ who, problem, next }) => `  - ${who}: ${problem}${next ? `; ${next}` : ''}`),
 ]
 
-export const overviewLines = (plan: ReadyShown, gates?: Gates): readonly string[] => [
-  ...planOverview(plan, gates).map(answerLine),
+export const overviewLines = (plan: ShownReadyPlan, gates?: GateSettings): readonly string[] => [
+  ...planOverview(plan, gates).map(overviewLine),
   ...effectsOnClients(plan).map((effect) => `  clients will notice: ${effect}`),
 ]
 
-const answerLine = ({ about, text }: Answer): string => `  ${about}: ${text}`
+const overviewLine = ({ about, text }: OverviewItem): string => `  ${about}: ${text}`
 
-export const planDetailLines = (plan: ReadyShown): readonly string[] =>
+export const planDetailLines = (plan: ShownReadyPlan): readonly string[] =>
   plan.steps === undefined
     ? stepsToShow(plan).flatMap(stepLines)
     : stepsToShow(plan).flatMap((step, index) => [
         `  ${index + 1}. ${index === 0 ? 'first' : 'then, in the same run'}: ${step.summary}`,
-        ...[...describeImpact(step).map(answerLine), ...stepLines(step)].map((line) => `   ${line}`),
+        ...[...describeImpact(step).map(overviewLine), ...stepLines(step)].map((line) => `   ${line}`),
       ])
 
-const stageLinesForLog = ({ stages }: ReadyShown): readonly string[] => {
+const stageLinesForLog = ({ stages }: ShownReadyPlan): readonly string[] => {
   const { changes, housekeeping } = foldHousekeeping(stageLines(stages))
   return [
     ...changes.map(({ mark, title, reason }) => `  ${mark} ${title}: ${reason}`),
@@ -62,7 +62,7 @@ const stageLinesForLog = ({ stages }: ReadyShown): readonly string[] => {
   ]
 }
 
-const stepLines = (plan: ReadyShown): readonly string[] => [
+const stepLines = (plan: ShownReadyPlan): readonly string[] => [
   ...stageLinesForLog(plan),
   ...mergeSentences(plan.notes ?? []).map((note) => `  note: ${note}`),
   ...mergeFileChanges(plan.files ?? [], allMemberNames(plan.stages)).flatMap(({ title, diff }) => [
@@ -89,7 +89,7 @@ const tookExplanation = ({ endpoints }: HealthVerdict, from?: SignalSource): rea
   ]
 }
 
-/** Returns a line for each endpoint, in etcdctl's words unless only the metrics port was asked. */
+/** Returns a line for each endpoint, in etcdctl's wording unless only the metrics port was queried. */
 export const healthLines = ({ endpoints }: HealthVerdict, from?: SignalSource): string[] => {
   const [success, failure] =
     from === 'metrics'
@@ -162,18 +162,19 @@ const destroyedLine = ({ destroy, changed, oldData = [] }: Outcome): string =>
 const snapshotLine = ({ snapshot }: Outcome): string =>
   snapshot === undefined
     ? 'no snapshot was taken'
-    : `saved a snapshot of revision ${snapshot.revision} on ${snapshotPlace(snapshot)}`
+    : `saved a snapshot of revision ${snapshot.revision} on ${snapshotLocation(snapshot)}`
 
-export const snapshotPlace = ({ member, path, copy }: SnapshotTaken): string =>
+export const snapshotLocation = ({ member, path, copy }: SnapshotTaken): string =>
   path === '' ? `this machine, from ${member}: ${copy}` : `${member}: ${path}`
 
 /** Counts the healthy endpoints: "3 of 3 endpoints healthy". */
 export const healthLine = ({ healthy, verdict }: Pick<Outcome, 'healthy' | 'verdict'>): string => {
   if (verdict === undefined) return 'the health of the cluster is unknown'
-  const well = verdict.endpoints.filter((endpoint) => endpoint.healthy).length
-  const agreed = healthy || well < verdict.endpoints.length ? '' : ', but the cluster is not healthy'
-  const gaps = healthy && verdict.unchecked ? `, ${count(verdict.unchecked.length, 'check')} skipped` : ''
-  return `${well} of ${verdict.endpoints.length} endpoints healthy${agreed}${gaps}`
+  const healthyCount = verdict.endpoints.filter((endpoint) => endpoint.healthy).length
+  const clusterClause =
+    healthy || healthyCount < verdict.endpoints.length ? '' : ', but the cluster is not healthy'
+  const skipped = healthy && verdict.unchecked ? `, ${count(verdict.unchecked.length, 'check')} skipped` : ''
+  return `${healthyCount} of ${verdict.endpoints.length} endpoints healthy${clusterClause}${skipped}`
 }
 
 export const commitLatencyLines = (latencies: readonly CommitLatency[]): readonly string[] =>

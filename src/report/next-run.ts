@@ -1,4 +1,4 @@
-/** Determines the run that a problem asks for, so that the CLI can print it as a command. */
+/** Determines the run that would fix a problem, so that the CLI can print it as a command. */
 import type { AdvisedRun, Problem } from '../failure.js'
 
 /** Returns the shell command for a run, or undefined if there is no exact one. */

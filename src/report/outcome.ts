@@ -1,9 +1,9 @@
-import type { OldData, WayBack } from '../cluster/data/old-data.js'
-import type { DestroyAsked, Restored, SnapshotListing } from '../cluster/data/snapshots.js'
+import type { OldData, UndoInputs } from '../cluster/data/old-data.js'
+import type { DestroyRequest, Restored, SnapshotListing } from '../cluster/data/snapshots.js'
 import type { MemberStatus } from '../cluster/observed.js'
-import type { OperationWord } from '../cluster/operations.js'
+import type { OperationName } from '../cluster/operations.js'
 import type { MemberEvidence } from '../cluster/roll/history.js'
-import type { MemberSeen, PhaseSpan, RollPhase, RollProgress } from '../cluster/roll/phase.js'
+import type { MemberObserved, PhaseSpan, RolloutPhase, RolloutProgress } from '../cluster/roll/phase.js'
 import type { Defragmented } from '../cluster/sizes.js'
 import type { Diagnosis } from '../cluster/status/diagnosis.js'
 import type { ReportedFailure } from '../failure.js'
@@ -42,7 +42,7 @@ export interface CommitLatency {
 export interface MemberPhase {
   readonly member: string
   /** `preparation` is the snapshot and the upload before a rolling restart. */
-  readonly phase: RollPhase | 'preparation'
+  readonly phase: RolloutPhase | 'preparation'
 }
 
 /** The measurements of the canary, which writes throughout a roll and its preparation. */
@@ -105,9 +105,9 @@ export interface RunResults {
   /** The status of each responding member before any change; absent if none was queried. */
   readonly before?: readonly MemberStatus[] | undefined
   /** The members at the last observation of a rolling restart, for runs that end without a verdict. */
-  readonly lastSeen?: readonly MemberSeen[] | undefined
+  readonly lastSeen?: readonly MemberObserved[] | undefined
   /** The progress of the roll, if there was one. */
-  readonly roll?: RollProgress | undefined
+  readonly roll?: RolloutProgress | undefined
   /** The defragmented databases in order, if any. */
   readonly defragmented?: readonly Defragmented[] | undefined
   /** The phases of the roll in order, if there was one. */
@@ -122,7 +122,7 @@ export interface RunResults {
   readonly findings?: readonly ReportedFinding[] | undefined
   /** The plan; absent for `health`, and if the run stopped before planning. */
   readonly plan?: ShownPlan | undefined
-  /** How the members have fared, if a plan found an unfinished upgrade. */
+  /** The history of each member, if a plan found an unfinished upgrade. */
   readonly upgradeEvidence?: readonly MemberEvidence[] | undefined
   /** The stages that `deploy` or `defrag` has applied. A second `plan` lacks the earlier ones. */
   readonly applied?: readonly Stage[] | undefined
@@ -140,8 +140,8 @@ export interface RunResults {
   readonly snapshots?: SnapshotListing | undefined
   /** The data that is set aside on the hosts, after `snapshots` and after `destroy` with `remove-data`. */
   readonly oldData?: readonly OldData[] | undefined
-  /** How to undo a restore or a destroy; absent if it set no data aside. */
-  readonly wayBack?: WayBack | undefined
+  /** How to undo a restore or a destroy; absent if it kept no old data. */
+  readonly wayBack?: UndoInputs | undefined
   /** The snapshot of a restore or its plan, and what it lacks. */
   readonly restored?: Restored | undefined
   /** The time in which no member served, in milliseconds, if a restore has replaced a cluster that served. */
@@ -156,7 +156,7 @@ export interface RunResults {
 
 /** The result of a run, and the only input of every renderer. Holds no secret. */
 export interface Outcome extends RunResults {
-  readonly operation: OperationWord
+  readonly operation: OperationName
   /** The cluster's name in etcd-clusters.yml; absent if the run used no such file. */
   readonly clusterName?: string | undefined
   /** The members' names and client URLs according to the inputs. With `endpoints`, the names are empty. */
@@ -166,7 +166,7 @@ export interface Outcome extends RunResults {
   /** True if a signal ended the run. */
   readonly cancelled?: boolean | undefined
   /** The request of `destroy`. */
-  readonly destroy?: DestroyAsked | undefined
+  readonly destroy?: DestroyRequest | undefined
   /** The failure; absent if the job passed. */
   readonly failure?: ReportedFailure | undefined
   /** The parts of the run, in order. */

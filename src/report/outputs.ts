@@ -1,5 +1,5 @@
 import { ageAt } from '../cluster/data/snapshots.js'
-import { isHealthCheck, isPlanOnly, judgesHealth, operationAndMode } from '../cluster/operations.js'
+import { isHealthCheck, isPlanOnly, checksHealth, operationAndMode } from '../cluster/operations.js'
 import { failureText } from '../failure.js'
 import { findingMessage, type ReportedFinding } from '../health/finding.js'
 import { exportedLatency, UNASKED_LATENCY_MS } from '../health/latency.js'
@@ -63,7 +63,7 @@ export type OutputName = (typeof OUTPUT_NAMES)[number]
  */
 export const renderOutputs = (outcome: Outcome): Readonly<Record<OutputName, string>> => ({
   // Plans and backups run no health check.
-  healthy: judgesHealth(outcome.operation) ? String(outcome.healthy) : '',
+  healthy: checksHealth(outcome.operation) ? String(outcome.healthy) : '',
   latencies: JSON.stringify(Object.fromEntries(latencyEntries(outcome))),
   'max-latency-ms': maxLatencyText(outcome),
   'commit-latencies': JSON.stringify(

@@ -1,4 +1,4 @@
-/** The first screen of a plan: what a reviewer must know about the whole run before approving it. */
+/** Builds the overview of a plan: what a reviewer must know about the whole run before approving it. */
 import type { Desired } from '../cluster/desired.js'
 import { groupBy } from '../cluster/group-by.js'
 import { lowestVersion, minorOf } from '../cluster/version.js'
@@ -9,24 +9,30 @@ import { completedUpgrades, describeCompletedUpgrade } from '../plan/release/poi
 import { membersIn, type StageKind } from '../plan/stage.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
-import { type Answer, describeImpact, mergeSentences, type ReadyShown, stageLines } from './steps.js'
+import {
+  type OverviewItem,
+  describeImpact,
+  mergeSentences,
+  type ShownReadyPlan,
+  stageLines,
+} from './plan-steps.js'
 
 /** The inputs that decide how a run checks its work. */
-export type Gates = Pick<Desired, 'roll' | 'health'>
+export type GateSettings = Pick<Desired, 'roll' | 'health'>
 
 /** Describes the run in a few labelled lines. Without `gates`, it leaves out how the run is checked. */
-export const planOverview = (plan: ReadyShown, gates?: Gates): readonly Answer[] => [
-  ...versions(plan),
+export const planOverview = (plan: ShownReadyPlan, gates?: GateSettings): readonly OverviewItem[] => [
+  ...versionItems(plan),
   ...unfinishedTurns(plan),
   ...stagedRollout(plan),
-  ...answer('Cannot be undone', irreversibleChanges(plan)),
+  ...overviewItem('Cannot be undone', irreversibleChanges(plan)),
   ...(plan.steps === undefined ? describeImpact(plan) : impactOfAllSteps(plan)),
-  ...(gates === undefined ? [] : [...gatesInForce(plan, gates), ...answer('On failure', onFailure(plan))]),
-  ...answer('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
+  ...(gates === undefined ? [] : [...gateItems(plan, gates), ...overviewItem('On failure', onFailure(plan))]),
+  ...overviewItem('Not the whole run', plan.openEnd === undefined ? [] : [describeOpenEnd(plan.openEnd)]),
 ]
 
 /** Returns what clients will notice in any step, one sentence each. */
-export const effectsOnClients = (plan: ReadyShown): readonly string[] =>
+export const effectsOnClients = (plan: ShownReadyPlan): readonly string[] =>
   mergeSentences([
     ...when(
       hasStage(plan, 'roll', 'relocate', 'restart', 'reboot'),
@@ -41,7 +47,7 @@ export const effectsOnClients = (plan: ReadyShown): readonly string[] =>
   ])
 
 /** Returns each step of a run as its own plan, without the notes of the overview or of earlier steps. */
-export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
+export const stepsToShow = (plan: ShownReadyPlan): readonly ShownReadyPlan[] =>
   stepsIn(plan).map(({ notes = [], ...step }, index, steps) => {
     const shown = [
       ...irreversibleChanges(plan),
@@ -53,13 +59,13 @@ export const stepsToShow = (plan: ReadyShown): readonly ReadyShown[] =>
     return { ...step, kind: 'ready', notes: notes.filter((note) => !shown.includes(renderMessage(note))) }
   })
 
-const answer = (about: string, clauses: readonly string[]): readonly Answer[] =>
+const overviewItem = (about: string, clauses: readonly string[]): readonly OverviewItem[] =>
   clauses.length === 0 ? [] : [{ about, text: [...new Set(clauses)].join('; ') }]
 
-const hasStage = (plan: ReadyShown, ...kinds: readonly StageKind[]): boolean =>
+const hasStage = (plan: ShownReadyPlan, ...kinds: readonly StageKind[]): boolean =>
   membersIn(allStages(plan), ...kinds).length > 0
 
-const versions = (plan: ReadyShown): readonly Answer[] => {
+const versionItems = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   const upgrades = stepsIn(plan).flatMap(({ upgrade }) => upgrade ?? [])
   const [first] = upgrades
   if (first === undefined) return []
@@ -76,13 +82,13 @@ const versions = (plan: ReadyShown): readonly Answer[] => {
   ]
 }
 
-const unfinishedTurns = ({ stages }: ReadyShown): readonly Answer[] =>
-  answer(
+const unfinishedTurns = ({ stages }: ShownReadyPlan): readonly OverviewItem[] =>
+  overviewItem(
     'Unfinished from an earlier run',
     stages.flatMap(({ kind, items }) => (kind === 'finish-turns' ? items.map(({ reason }) => reason) : [])),
   )
 
-const stagedRollout = (plan: ReadyShown): readonly Answer[] => {
+const stagedRollout = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   const { remaining = [] } = plan
   const { upgrade } = stepsIn(plan).find(({ rollout }) => rollout !== undefined) ?? {}
   const previous = upgrade?.minor ? lowestVersion(upgrade.from.map(({ version }) => version)) : ''
@@ -92,7 +98,7 @@ const stagedRollout = (plan: ReadyShown): readonly Answer[] => {
   ]
 }
 
-export const irreversibleChanges = (plan: ReadyShown): readonly string[] => {
+export const irreversibleChanges = (plan: ShownReadyPlan): readonly string[] => {
   const lines = stepsIn(plan).flatMap(({ stages }) => stageLines(stages))
   const deletions = lines.filter(({ weight }) => weight === 'deletion').length
   return [
@@ -102,14 +108,14 @@ export const irreversibleChanges = (plan: ReadyShown): readonly string[] => {
   ]
 }
 
-const impactOfAllSteps = (plan: ReadyShown): readonly Answer[] => {
+const impactOfAllSteps = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   const steps = stepsIn(plan)
   const restarts = groupBy(membersIn(allStages(plan), 'relocate', 'roll'), (name) => name).map((turns) =>
     turns.length === 1 ? turns[0] : `${turns[0]} (${turns.length} times)`,
   )
   return [
     { about: `Restarts in all ${steps.length} steps`, text: restarts.join(', ') || 'none' },
-    ...answer(
+    ...overviewItem(
       'Quorum',
       steps.flatMap(({ quorum }) => quorum?.note ?? []),
     ),
@@ -117,12 +123,12 @@ const impactOfAllSteps = (plan: ReadyShown): readonly Answer[] => {
 }
 
 /** After these stages, the engine waits for `health-timeout` and `soak`. */
-const SOAKED: readonly StageKind[] = ['roll', 'restart', 'reboot', 'defragment', 'join']
+const WITH_SOAK: readonly StageKind[] = ['roll', 'restart', 'reboot', 'defragment', 'join']
 const RENEWALS: readonly StageKind[] = ['certificates', 'late-certificates']
 /** These stages run `before-member` and `after-member`. */
-const HOOKED: readonly StageKind[] = [...SOAKED, 'relocate', 'remove', 'restore-stop', 'finish-turns']
+const WITH_HOOKS: readonly StageKind[] = [...WITH_SOAK, 'relocate', 'remove', 'restore-stop', 'finish-turns']
 
-const gatesInForce = (plan: ReadyShown, { roll, health }: Gates): readonly Answer[] => {
+const gateItems = (plan: ShownReadyPlan, { roll, health }: GateSettings): readonly OverviewItem[] => {
   const { soakMs, maxWriteGapMs } = roll
   const soak = soakMs === 0 ? 'with no soak' : `and stay so for ${formatLimit(soakMs)} (soak)`
   const limit =
@@ -135,19 +141,19 @@ const gatesInForce = (plan: ReadyShown, { roll, health }: Gates): readonly Answe
   ]
   const clauses = [
     ...when(
-      hasStage(plan, ...SOAKED, ...RENEWALS),
+      hasStage(plan, ...WITH_SOAK, ...RENEWALS),
       `each member must be healthy within ${formatLimit(health.timeoutMs)} (health-timeout) ${soak}; ${limit}`,
     ),
-    ...when(hasStage(plan, ...HOOKED), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
+    ...when(hasStage(plan, ...WITH_HOOKS), hooks.length === 0 ? 'no hooks' : `hooks: ${hooks.join(' and ')}`),
   ]
   // The job that applies the plan may have other values.
-  return answer('Gates (not in the digest)', clauses)
+  return overviewItem('Gates (not in the digest)', clauses)
 }
 
 const formatLimit = (ms: number): string => formatDuration(ms).replace('.0 s', ' s').replace('min 0 s', 'min')
 
-const onFailure = (plan: ReadyShown): readonly string[] => {
-  if (!hasStage(plan, ...SOAKED, ...RENEWALS, 'relocate', 'remove')) return []
+const onFailure = (plan: ShownReadyPlan): readonly string[] => {
+  if (!hasStage(plan, ...WITH_SOAK, ...RENEWALS, 'relocate', 'remove')) return []
   const minors = completedUpgrades(stepsIn(plan)).flatMap(({ to, removed }) =>
     when(removed.length === 0, minorOf(to)),
   )

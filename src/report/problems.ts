@@ -1,4 +1,4 @@
-/** Takes an error apart into its problems, and merges those that several hosts share. */
+/** Splits an error into its problems, and merges those that several hosts share. */
 import { editProse } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
 import {
@@ -64,8 +64,8 @@ const mergeProblems = (problems: readonly Problem[], hosts: readonly NamedHost[]
     JSON.stringify([where === undefined, what, why, state, next, nextRun, advice])
   const merged = (all: readonly Problem[], generalize: (problem: Problem) => Problem): readonly Problem[] =>
     groupBy(all, (problem) => keyOf(generalize(problem))).map((group) => {
-      const places = new Set(group.map(({ where }) => where))
-      return places.size === 1 ? group[0] : { ...generalize(group[0]), where: [...places].join(', ') }
+      const locations = new Set(group.map(({ where }) => where))
+      return locations.size === 1 ? group[0] : { ...generalize(group[0]), where: [...locations].join(', ') }
     })
   return merged(
     merged(problems, (problem) => problem),

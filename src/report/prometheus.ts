@@ -1,5 +1,5 @@
 /** Renders a health check in the Prometheus text format. docs/prometheus.md describes the metrics. */
-import { isHealthCheck, judgesHealth, operationAndMode } from '../cluster/operations.js'
+import { isHealthCheck, checksHealth, operationAndMode } from '../cluster/operations.js'
 import { hasServedRead, latencyOverhead } from '../health/latency.js'
 import { type EndpointHealth, isStray } from '../health/verdict.js'
 import type { CommitLatency, Outcome } from './outcome.js'
@@ -16,7 +16,7 @@ interface MemberSample {
 }
 
 /** A gauge's name after `etcd_deploy_`, its help text, and its value. Without a value, it has no sample. */
-type Gauge<Of> = readonly [name: string, help: string, value: (of: Of) => number | boolean | undefined]
+type Gauge<T> = readonly [name: string, help: string, value: (of: T) => number | boolean | undefined]
 
 const seconds = (ms: number | undefined): number | undefined =>
   ms === undefined ? undefined : Number((ms / 1000).toFixed(6))
@@ -64,7 +64,7 @@ const MEMBER_GAUGES: readonly Gauge<MemberSample>[] = [
 
 /** Returns an empty string for an operation without a health check. */
 export const renderMetrics = (outcome: Outcome): string => {
-  if (!judgesHealth(outcome.operation)) return ''
+  if (!checksHealth(outcome.operation)) return ''
   const cluster = outcome.clusterName ?? UNNAMED_CLUSTER
   const members = memberSamples(outcome)
   return [

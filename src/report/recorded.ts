@@ -22,12 +22,12 @@ export const recordedJson = (facts: RecordedFacts): Recorded => {
 }
 
 /** Moves the internal fields back from `replayData`. Throws if this release cannot read them. */
-export const factsOf = ({ replayData, ...shown }: Recorded): RecordedFacts => {
+export const parseRecorded = ({ replayData, ...shown }: Recorded): RecordedFacts => {
   if (!replayData) return withPodsMarked(shown)
   const { version, ...internal } = replayData
   if (version !== REPLAY_DATA_VERSION)
     throw new Error(`its replay data has version ${version}, which needs a newer release of etcd-deploy`)
-  return merged(shown, internal) as RecordedFacts
+  return mergeMissing(shown, internal) as RecordedFacts
 }
 
 /** Reports of 1.1.0 and earlier have no `isPod`. Their `runBy` has a fixed beginning for a pod. */
@@ -49,9 +49,11 @@ const missingFrom = (part: unknown, whole: unknown): object | undefined => {
   return missing.length > 0 ? Object.fromEntries(missing) : undefined
 }
 
-const merged = (part: unknown, missing: unknown): unknown => {
+const mergeMissing = (part: unknown, missing: unknown): unknown => {
   if (!isObjectOrArray(part) || !isObjectOrArray(missing)) return part
-  if (Array.isArray(part)) return part.map((item: unknown, index) => merged(item, missing[index]))
-  const known = Object.entries(part).map(([name, value]) => [name, merged(value, missing[name])] as const)
+  if (Array.isArray(part)) return part.map((item: unknown, index) => mergeMissing(item, missing[index]))
+  const known = Object.entries(part).map(
+    ([name, value]) => [name, mergeMissing(value, missing[name])] as const,
+  )
   return { ...missing, ...Object.fromEntries(known) }
 }

@@ -12,13 +12,13 @@ import { withHostNotices } from '../plan/warnings/host-notices.js'
 import { comparePlans } from './compare-plans.js'
 import { type PlanDocument, planJson, REPORT_SCHEMA, type ReportDocument } from './json.js'
 import { planLines } from './lines.js'
-import { factsOf, type Recorded } from './recorded.js'
+import { parseRecorded, type Recorded } from './recorded.js'
 
-/** The result of making the plan of a report again. */
+/** The result of planning again from the facts in a report. */
 export interface Replayed {
   /** The plan, and where it differs from that of the report, for people. */
   readonly lines: readonly string[]
-  /** The plan does the same as the one in the report, whatever its wording. */
+  /** True if the plan does the same as the one in the report, whatever its wording. */
   readonly same: boolean
 }
 
@@ -37,28 +37,28 @@ export const replay = (text: string): Replayed => {
 }
 
 const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Replayed => {
-  const facts = factsOf(recorded)
+  const facts = parseRecorded(recorded)
   const { now, hides } = facts
-  const [asked, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
-  const made = planRun(asked, observed, { now: new Date(now) })
-  // An approved run may have deleted less than it could.
-  const approved = digest ? limitedByDigest(digest, made, asked, observed) : undefined
-  const shown = shownPlan(withHostNotices(approved ?? made.plan, asked, observed))
-  const again = planDigest(made.plan, made.target, { asked, hosts: observed.hosts })
+  const [requested, observed] = [recordedInputs(facts), fromRecordedObservation(facts.observed)]
+  const replanned = planRun(requested, observed, { now: new Date(now) })
+  // With `expect-plan`, the run may have deleted only some of what it could: those that the digest approved.
+  const approved = digest ? limitedByDigest(digest, replanned, requested, observed) : undefined
+  const shown = shownPlan(withHostNotices(approved ?? replanned.plan, requested, observed))
+  const newDigest = planDigest(replanned.plan, replanned.target, { asked: requested, hosts: observed.hosts })
   const { differences, unreported } = comparePlans(plan, planJson(shown))
   const same = differences.length === 0
   return {
     same,
     lines: [
-      ...planLines(shown, asked),
+      ...planLines(shown, requested),
       ...(same
         ? ['The plan is the same as in the report.']
         : ['The plan differs from the one in the report:', ...differences.map((line) => `  ${line}`)]),
       ...(unreported.length > 0 ? [`Not in the report, and so not compared: ${unreported.join(', ')}.`] : []),
-      ...(approved || again === (digest ?? '')
+      ...(approved || newDigest === (digest ?? '')
         ? []
         : [
-            `The digest of the report is ${digest}, this one is ${again}. Digests can differ between releases.`,
+            `The digest of the report is ${digest}, this one is ${newDigest}. Digests can differ between releases.`,
           ]),
       ...(hides ? ['The report leaves out values that may be secret: plans that need them may differ.'] : []),
     ],
@@ -68,11 +68,11 @@ const replanAndCompare = ({ recorded, plan, planDigest: digest }: Report): Repla
 const limitedByDigest = (
   digest: string,
   { plan, target }: PlanFor,
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
 ): ReadyPlan | undefined => {
   if (plan.kind === 'blocked') return undefined
-  const deletions = approvedDeletions(digest, { plan, target }, asked, observed)
+  const deletions = approvedDeletions(digest, { plan, target }, requested, observed)
   return deletions && limitedTo(plan, deletions)
 }
 

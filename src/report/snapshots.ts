@@ -71,7 +71,7 @@ export const undoOrDeleteLines = (
   ])
 }
 
-/** Sums up the snapshots on the hosts: "3 hosts read, 5 snapshots found, the newest is 3 h 2 min old". */
+/** Summarizes the snapshots on the hosts: "3 hosts read, 5 snapshots found, the newest is 3 h 2 min old". */
 export const snapshotListingLine = ({ snapshots, startedAt, oldData = [] }: Outcome): string => {
   if (snapshots === undefined) return 'no host was read'
   const { found, hostsRead, hosts } = snapshots
@@ -114,7 +114,7 @@ export const snapshotListingSection = ({ operation, snapshots }: Outcome): reado
   return operation === 'snapshots' ? pieces : [{ title: '<b>Snapshots</b>', pieces }]
 }
 
-/** Renders the data that was set aside and, unless the run failed, how to undo it or delete that data. */
+/** Renders the old data and, unless the run failed, how to undo the run or delete that data. */
 export const oldDataSection = (outcome: Outcome): readonly Piece[] => {
   const advice = undoOrDeleteLines(outcome).join('\n').replaceAll('\n  ', ' ')
   return [

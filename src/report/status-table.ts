@@ -14,22 +14,22 @@ import { formatAge } from '../time/format.js'
 import { TABLE_WIDTH } from './columns.js'
 import type { Outcome } from './outcome.js'
 
-/** Returns the cluster at a glance; undefined unless the run is a health check that has reached a verdict. */
-export const statusAtAGlance = ({ verdict, readings }: Outcome): ClusterStatus | undefined =>
+/** Returns the cluster's status; undefined unless the run is a health check that has reached a verdict. */
+export const statusOfOutcome = ({ verdict, readings }: Outcome): ClusterStatus | undefined =>
   verdict && readings && clusterStatus(verdict, readings)
 
-/** Renders the table and the lines below it, each line in its pieces. None if the run has no status. */
+/** Renders the table and the lines below it, each line as styled pieces. Empty if the run has no status. */
 export const statusLines = (outcome: Outcome): readonly (readonly StyledText[])[] => {
-  const status = statusAtAGlance(outcome)
+  const status = statusOfOutcome(outcome)
   if (status === undefined) return []
-  // `health` has logged these with its verdict.
+  // `health` has already logged these with its verdict.
   const { notes = [], unchecked = [] } = (outcome.operation === 'status' && outcome.verdict) || {}
   return [
     [],
     ...memberLines(status.members),
     [],
-    ...labelled('Cluster ID', status.clusterId === null ? UNKNOWN : { text: status.clusterId }),
-    ...labelled('Newest snapshot', snapshotCell(status, outcome.startedAt)),
+    ...labelledLines('Cluster ID', status.clusterId === null ? UNKNOWN : { text: status.clusterId }),
+    ...labelledLines('Newest snapshot', snapshotCell(status, outcome.startedAt)),
     ...footnotes('Unknown (?)', reasonsForUnknowns(status)),
     ...footnotes('Upper bound (<)', upperBoundNotes(outcome.verdict?.endpoints ?? [])),
     ...footnotes('Note', notes),
@@ -39,8 +39,8 @@ export const statusLines = (outcome: Outcome): readonly (readonly StyledText[])[
 }
 
 const UNKNOWN: StyledText = { text: '?', tone: 'faint' }
-/** Stands where a member that is down has nothing to show. */
-const NOTHING: StyledText = { text: '-', tone: 'faint' }
+/** Fills the cells that do not apply to a member that is down. */
+const NOT_APPLICABLE: StyledText = { text: '-', tone: 'faint' }
 
 interface StatusColumn {
   readonly title: string
@@ -56,7 +56,8 @@ const HEALTH_CELLS: Readonly<Record<NonNullable<MemberAtAGlance['health']>, Styl
   down: { text: 'down', tone: 'bad' },
 }
 
-const untold = ({ health }: MemberAtAGlance): StyledText => (health === 'down' ? NOTHING : UNKNOWN)
+const missingValueCell = ({ health }: MemberAtAGlance): StyledText =>
+  health === 'down' ? NOT_APPLICABLE : UNKNOWN
 
 const COLUMNS: readonly StatusColumn[] = [
   { title: 'MEMBER', cell: ({ name }) => ({ text: name }) },
@@ -64,9 +65,11 @@ const COLUMNS: readonly StatusColumn[] = [
   {
     title: 'ROLE',
     cell: (one) =>
-      one.role === null ? untold(one) : { text: one.role, ...(one.role === 'leader' && { tone: 'strong' }) },
+      one.role === null
+        ? missingValueCell(one)
+        : { text: one.role, ...(one.role === 'leader' && { tone: 'strong' }) },
   },
-  { title: 'VERSION', cell: (one) => (one.version === null ? untold(one) : { text: one.version }) },
+  { title: 'VERSION', cell: (one) => (one.version === null ? missingValueCell(one) : { text: one.version }) },
   { title: 'SIZE / QUOTA', isNumber: true, cell: (one) => sizeCell(one) },
   { title: 'LATENCY', isNumber: true, cell: (one) => latencyCell(one) },
   { title: 'CERT', isNumber: true, cell: (one) => certificateCell(one) },
@@ -74,13 +77,13 @@ const COLUMNS: readonly StatusColumn[] = [
 
 const sizeCell = (member: MemberAtAGlance): StyledText => {
   const { dbSize, quota } = member
-  if (dbSize === null) return untold(member)
+  if (dbSize === null) return missingValueCell(member)
   const text = `${shortSize(dbSize)} / ${quota === null ? '?' : quota === 0 ? 'none' : shortSize(quota)}`
   return quota && isNearQuota(dbSize, quota) ? { text, tone: dbSize < quota ? 'warning' : 'bad' } : { text }
 }
 
 const latencyCell = ({ latencyMs: ms, isLatencyUpperBound, health }: MemberAtAGlance): StyledText => {
-  if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOTHING
+  if (ms === null) return health === null || health === 'ok' ? UNKNOWN : NOT_APPLICABLE
   const text = ms >= 999.5 ? `${(ms / 1000).toFixed(1)} s` : `${ms.toFixed(ms < 99.95 ? 1 : 0)} ms`
   return { text: isLatencyUpperBound ? `<${text}` : text }
 }
@@ -120,7 +123,7 @@ const memberLines = (members: readonly MemberAtAGlance[]): readonly (readonly St
 const LABEL_WIDTH = 'Newest snapshot  '.length
 
 /** Renders a text beside its label, wrapped at blanks. */
-export const labelled = (
+export const labelledLines = (
   label: string,
   { text, ...style }: StyledText,
 ): readonly (readonly StyledText[])[] => {
@@ -138,7 +141,7 @@ export const labelled = (
 }
 
 const footnotes = (label: string, texts: readonly string[]): readonly (readonly StyledText[])[] =>
-  texts.flatMap((text, at) => labelled(at === 0 ? label : '', { text, tone: 'faint' }))
+  texts.flatMap((text, at) => labelledLines(at === 0 ? label : '', { text, tone: 'faint' }))
 
 const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): StyledText => {
   if (snapshots === null || snapshots.hostsRead === 0) return UNKNOWN
@@ -151,29 +154,29 @@ const snapshotCell = ({ snapshots, clusterId }: ClusterStatus, now: string): Sty
 }
 
 const reasonsForUnknowns = ({ from, members, snapshots, clusterId }: ClusterStatus): readonly string[] => {
-  const about = (isMeant: (one: MemberAtAGlance) => boolean, sentence: (names: string) => string) => {
-    const names = members.filter(isMeant).map(({ name }) => name)
+  const explain = (matches: (one: MemberAtAGlance) => boolean, sentence: (names: string) => string) => {
+    const names = members.filter(matches).map(({ name }) => name)
     if (names.length === 0) return []
     return [sentence(names.length === members.length ? 'the members' : names.join(', '))]
   }
   return [
-    ...about(
+    ...explain(
       ({ health }) => health === null,
       (names) => `This run could not query ${names}.`,
     ),
-    ...about(
+    ...explain(
       ({ health, version }) => health !== null && health !== 'down' && version === null,
       (names) => `etcd did not report the status of ${names}.`,
     ),
-    ...about(
+    ...explain(
       ({ dbSize, quota }) => dbSize !== null && quota === null,
       (names) => `The quota of ${names} could not be read: etcd reports it since 3.6.`,
     ),
-    ...about(
+    ...explain(
       ({ health, latencyMs }) => health === 'ok' && latencyMs === null,
       (names) => `No read through ${names} was timed.`,
     ),
-    ...about(
+    ...explain(
       (one) => one.health !== null && one.hasCertificate === true && one.certificateDaysLeft === null,
       (names) => `The certificate of ${names} could not be read.`,
     ),

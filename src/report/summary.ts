@@ -5,11 +5,11 @@ import { problemTexts, uncheckedItems } from '../health/verdict.js'
 import { count } from '../text.js'
 import { formatDuration } from '../time/format.js'
 import { diagnosisSection } from './diagnosis.js'
-import { snapshotPlace } from './lines.js'
+import { snapshotLocation } from './lines.js'
 import { codeBlock, escapeMarkdown, list, block, layOut, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 import { snapshotListingSection, oldDataSection, restoreSection } from './snapshots.js'
-import { mergeSentences } from './steps.js'
+import { mergeSentences } from './plan-steps.js'
 import { checksSection } from './summary/checks.js'
 import { summaryHeading, totalMs } from './summary/heading.js'
 import { memberDetails, membersTable } from './summary/members.js'
@@ -118,7 +118,7 @@ const snapshotSection = ({ snapshot }: Outcome): readonly Piece[] =>
   listSection(
     'Snapshot',
     snapshot && [
-      `On ${snapshotPlace(snapshot)}, revision ${snapshot.revision}, SHA-256 ${snapshot.sha256}`,
+      `On ${snapshotLocation(snapshot)}, revision ${snapshot.revision}, SHA-256 ${snapshot.sha256}`,
       ...(snapshot.unchecked ?? []).map((clause) => `Not fully checked: ${clause}`),
     ],
   )

@@ -1,5 +1,5 @@
-/** The line that stays in the log for each member that a run has restarted, renewed, added or the like. */
-import type { PhaseSpan, RollPhase } from '../cluster/roll/phase.js'
+/** Renders the log line that summarizes what a run did to one member, such as a restart, renewal or join. */
+import type { PhaseSpan, RolloutPhase } from '../cluster/roll/phase.js'
 import { type Defragmented, inMebibytes } from '../cluster/sizes.js'
 import { formatDuration, formatTimeOfDay } from '../time/format.js'
 
@@ -8,7 +8,7 @@ export interface EndedTurn {
   readonly member: string
   /** Its phases in order. Times are milliseconds since `clockZero`. */
   readonly spans: readonly PhaseSpan[]
-  /** Milliseconds since 1970. */
+  /** The Unix time, in milliseconds, that the spans count from. */
   readonly clockZero: number
   /** True if the turn replaces a certificate without a restart. */
   readonly isRenewal?: boolean
@@ -24,7 +24,7 @@ export interface EndedTurn {
 /** Looks up the phases of a turn, and formats their times. */
 interface TurnTimeline {
   /** Returns the first span of a phase; undefined if the turn did not get there. */
-  readonly span: (phase: RollPhase) => PhaseSpan | undefined
+  readonly span: (phase: RolloutPhase) => PhaseSpan | undefined
   /** Formats a time of day: "at 02:18:31 UTC". */
   readonly at: (ms: number) => string
 }
@@ -38,7 +38,7 @@ export const turnLine = (turn: EndedTurn): string | undefined => {
     span: (phase) => turn.spans.find((span) => span.phase === phase),
     at: (ms) => `at ${formatTimeOfDay(new Date(turn.clockZero + ms))}`,
   }
-  const events = [...changeClauses(turn, timeline), ...revertClauses(timeline)]
+  const events = [...changeClauses(turn, timeline), ...rollbackClauses(timeline)]
   if (events.length === 0) return undefined
   const gap = turn.gapMs === undefined ? '' : `; longest write gap ${formatDuration(turn.gapMs)}`
   return `${turn.member}: ${events.join(', ')}${gap}`
@@ -73,17 +73,17 @@ const changeClauses = (turn: EndedTurn, timeline: TurnTimeline): readonly string
   if (remove && span('gate after'))
     return [`removed from the member list ${at(remove.to)} (ID ${turn.leaves})`]
   if (move && span('gate after'))
-    return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${since(move, move.to)}`]
+    return [`began to move ${at(move.from)}`, `served again ${at(move.to)} ${describeElapsed(move, move.to)}`]
   return joinClauses(timeline)
 }
 
-const since = ({ from }: PhaseSpan, ms: number): string => `(after ${formatDuration(ms - from)})`
+const describeElapsed = ({ from }: PhaseSpan, ms: number): string => `(after ${formatDuration(ms - from)})`
 
-/** Says when a member that `outage` took out of service was first seen healthy, and if that did not last. */
+/** Describes when a member was first seen healthy after `outage`, and whether it stayed healthy. */
 const recoveryClauses = ({ span, at }: TurnTimeline, outage: PhaseSpan): readonly string[] => {
   const soak = span('soak')
   if (soak === undefined) return ['not seen healthy']
-  const healthy = `healthy again ${at(soak.from)} ${since(outage, soak.from)}`
+  const healthy = `healthy again ${at(soak.from)} ${describeElapsed(outage, soak.from)}`
   return soak.verdict?.ok === false ? [healthy, 'but not for long'] : [healthy]
 }
 
@@ -99,17 +99,19 @@ const renewalClauses = ({ span, at }: TurnTimeline): readonly string[] => {
 const joinClauses = ({ span, at }: TurnTimeline): readonly string[] => {
   const [add, voting] = [span('add'), span('join')]
   if (!add?.ok) return []
-  const vote = voting ? `became a voter ${at(voting.from)} ${since(add, voting.from)}` : 'no vote yet'
+  const vote = voting
+    ? `became a voter ${at(voting.from)} ${describeElapsed(add, voting.from)}`
+    : 'no vote yet'
   return [`joined as a learner ${at(add.to)}`, vote]
 }
 
-const revertClauses = ({ span, at }: TurnTimeline): readonly string[] => {
-  const revert = span('revert')
-  if (revert === undefined) return []
-  // Only a revert that has worked is followed by a health check.
-  if (revert.verdict === undefined) return [`rollback attempted ${at(revert.from)}`]
+const rollbackClauses = ({ span, at }: TurnTimeline): readonly string[] => {
+  const rollback = span('revert')
+  if (rollback === undefined) return []
+  // Only a successful rollback is followed by a health check.
+  if (rollback.verdict === undefined) return [`rollback attempted ${at(rollback.from)}`]
   return [
-    `rolled back ${at(revert.from)}`,
-    revert.ok ? `seen healthy ${at(revert.to)}` : 'not healthy after that',
+    `rolled back ${at(rollback.from)}`,
+    rollback.ok ? `seen healthy ${at(rollback.to)}` : 'not healthy after that',
   ]
 }

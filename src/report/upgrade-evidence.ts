@@ -1,10 +1,10 @@
-/** Shows a reviewer how the changed members have fared, beside those that a rollout has yet to reach. */
+/** Renders each member's version, crashes and health during a staged rollout, for the reviewer of a plan. */
 import { describeCrashes, type MemberEvidence } from '../cluster/roll/history.js'
 import { formatAge } from '../time/format.js'
 import { block, type Piece, table } from './markdown.js'
 import type { Outcome } from './outcome.js'
 
-const wordsFor = (evidence: readonly MemberEvidence[]) =>
+const labelsFor = (evidence: readonly MemberEvidence[]) =>
   evidence.some(({ ofSettings }) => ofSettings)
     ? { title: 'The rollout so far', done: 'reconfigured', column: 'Reconfigured' }
     : { title: 'The upgrade so far', done: 'upgraded', column: 'Upgraded' }
@@ -26,7 +26,7 @@ const describeMember = (evidence: MemberEvidence) => ({
 })
 
 export const evidenceLines = (evidence: readonly MemberEvidence[]): readonly string[] => {
-  const { title, done } = wordsFor(evidence)
+  const { title, done } = labelsFor(evidence)
   return [
     `${title}:`,
     ...evidence
@@ -42,9 +42,9 @@ export const evidenceSection = ({ upgradeEvidence }: Pick<Outcome, 'upgradeEvide
   upgradeEvidence === undefined
     ? []
     : [
-        block(`### ${wordsFor(upgradeEvidence).title}`),
+        block(`### ${labelsFor(upgradeEvidence).title}`),
         table(
-          ['Member', 'Version', wordsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'],
+          ['Member', 'Version', labelsFor(upgradeEvidence).column, 'Since then', 'Health', 'Read latency'],
           upgradeEvidence
             .map(describeMember)
             .map(({ member, version, time, crashes = '', health, latency }) => [

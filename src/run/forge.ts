@@ -1,7 +1,7 @@
 /** Connects a run to `notify` and `expect-plan: pull-request`. Without those, no API code is loaded. */
 import { relative, resolve } from 'node:path'
 import { type Ci, STATE } from '../ci/port.js'
-import { isPlanOnly, operationWord } from '../cluster/operations.js'
+import { isPlanOnly, operationName } from '../cluster/operations.js'
 import { errorSentence, Failure, NOTHING_CHANGED } from '../failure.js'
 import type { Access } from '../forge/repository.js'
 import { realPath, repositoryRoot } from '../git.js'
@@ -104,7 +104,7 @@ export const withApprovedDigest = async (
   given: GivenInputs,
 ): Promise<Inputs> => {
   const { desired } = inputs
-  const subject = `${clusterNames(given)[0]} ${operationWord({ operation: desired.operation, mode: 'plan' })}`
+  const subject = `${clusterNames(given)[0]} ${operationName({ operation: desired.operation, mode: 'plan' })}`
   const { findApproval } = await import(/* webpackChunkName: "forge" */ '../forge/approval.js')
   const result = await findApproval({ subject, files: clusterFiles(given) }, accessFor(ci, given, signal))
   if ('unmet' in result) {

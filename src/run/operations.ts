@@ -1,4 +1,4 @@
-import type { Asked, Mode, Modes, Operation } from '../cluster/operations.js'
+import type { OperationAndMode, Mode, Modes, Operation } from '../cluster/operations.js'
 import { withChangesOfRun } from './ending/state-of-run.js'
 import { health, healthWithoutWaiting } from './health/health.js'
 import { loadDeploy } from './lazy.js'
@@ -35,7 +35,7 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
 }
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */
-export const performOperation = (run: Run, { operation, mode }: Asked): Promise<void> => {
+export const performOperation = (run: Run, { operation, mode }: OperationAndMode): Promise<void> => {
   const modes: Readonly<Partial<Record<Mode, Work>>> = WORK[operation]
   const work = modes[mode]
   if (work === undefined) throw new Error(`${operation} has no mode ${mode}`)

@@ -5,7 +5,7 @@ import type { Observed } from '../cluster/observed.js'
 import type { RestartOperation } from '../cluster/operations.js'
 import { NOTHING_CHANGED } from '../failure.js'
 import { readBootFacts } from '../host/restarts.js'
-import { pathsToStart } from '../plan/restart/start-obstacles.js'
+import { pathsNeededToStart } from '../plan/restart/start-obstacles.js'
 import { otherEtcdUnits } from '../plan/restart/neighbours.js'
 import { membersIn } from '../plan/stage.js'
 import { hostOf } from '../plan/state/hosts.js'
@@ -32,7 +32,7 @@ const withBootFacts = async (
 ): Promise<Observed> => {
   const own = await ownBootId()
   const boots = sites.map(async (site) => {
-    const paths = pathsToStart(run.inputs.desired, hostOf(observed, { name: site.member }))
+    const paths = pathsNeededToStart(run.inputs.desired, hostOf(observed, { name: site.member }))
     const facts = await readBootFacts(site, operation, paths)
     return facts.bootId === own ? { ...facts, runsAction: true as const } : facts
   })

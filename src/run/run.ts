@@ -1,6 +1,6 @@
 import { type Ci, STATE } from '../ci/port.js'
 import type { Desired } from '../cluster/desired.js'
-import { isOperationWord } from '../cluster/operations.js'
+import { isOperationName } from '../cluster/operations.js'
 import { type Failure, failureFacts } from '../failure.js'
 import type { Attempt } from '../health/attempts.js'
 import { reportedVerdict } from '../health/verdict.js'
@@ -170,7 +170,7 @@ export const outcomeOf = ({
   clusterName,
 }: RunEnd): Outcome => ({
   ...(run?.progress ?? NO_RESULTS),
-  operation: isOperationWord(operation) ? operation : 'deploy',
+  operation: isOperationName(operation) ? operation : 'deploy',
   ...(clusterName !== undefined && { clusterName }),
   targets: run && targetsOf(run.inputs.desired),
   healthy: failure === undefined && run?.progress.verdict?.healthy === true,

@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { EtcdLogin } from '../cluster/auth/access.js'
-import type { MemberPems } from '../cluster/places.js'
+import type { MemberPems } from '../cluster/paths.js'
 import type { RunEtcdctl } from '../etcd/api/etcdctl.js'
 import { RECOMMENDED, archOfMachine } from '../etcd/releases/release.js'
 import { snapshotTool } from '../etcd/storage/data.js'

@@ -93,7 +93,7 @@ export const withReachable = async <T>(
     failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]))
     const hasRoot = opened.sessions.some(isRootSession)
     const refusals = hasRoot ? opened.sessions.flatMap(({ whyNotRoot }) => whyNotRoot ?? []) : []
-    const isCheckedAnyway = hasRoot && OPERATIONS[operation].judgesHealth
+    const isCheckedAnyway = hasRoot && OPERATIONS[operation].checksHealth
     for (const failure of [...opened.failures, ...refusals])
       run.ci.warning(
         `${errorSentence(failure)}${isCheckedAnyway ? ' Its endpoint is checked from the other hosts.' : ''}`,

@@ -4,7 +4,7 @@
  */
 import { basename, dirname, join } from 'node:path'
 import { bareHost, type SshTarget, urlHostname } from '../cluster/member.js'
-import { isHealthCheck, isOperationWord, operationAndMode, OPERATIONS } from '../cluster/operations.js'
+import { isHealthCheck, isOperationName, operationAndMode, OPERATIONS } from '../cluster/operations.js'
 import { KEY_FILE_NAMES, type KeyNote, keyNotesFolder } from '../init/key-notes.js'
 import { parseList } from '../inputs/list.js'
 import { parseHostLine } from '../inputs/parse-host.js'
@@ -176,7 +176,7 @@ const findCertificates = (search: Search, source: Source): string | undefined =>
 /** A plan never issues certificates. */
 const signsCertificates = ({ read, given }: Source): boolean => {
   const word = read('operation')
-  if (!isOperationWord(word)) return false
+  if (!isOperationName(word)) return false
   const { operation, mode } = operationAndMode(word, read('restore-keys') !== '')
   const hasClients = isHealthCheck(operation) && given.includes('client-certificates')
   return mode === 'do' && (OPERATIONS[operation].configuresMembers || hasClients)

@@ -1,6 +1,6 @@
 /** The SSH keys of this machine: in files and in the agent. An encrypted one is unlocked when needed. */
 import { shell } from '../advised-command.js'
-import { remembered } from '../cluster/memoize.js'
+import { memoize } from '../cluster/memoize.js'
 import { Failure, errorSentence } from '../failure.js'
 import { readTextFile } from '../inputs/source.js'
 import { agentIdentities, signByAgent, signWithKey } from '../ssh/agent.js'
@@ -143,8 +143,8 @@ export interface KeyFinder {
 export const identityFinder = (finder: KeyFinder): ((places: KeyPlaces) => Promise<FoundIdentities>) => {
   let lastQuestion = Promise.resolve()
   const inTurn = (ask: () => Promise<void>): Promise<void> => (lastQuestion = lastQuestion.then(ask))
-  const fileAt = remembered((path: string) => readKeyFile(path, finder, inTurn))
-  const agentAt = remembered(readAgent)
+  const fileAt = memoize((path: string) => readKeyFile(path, finder, inTurn))
+  const agentAt = memoize(readAgent)
   return async (places) => {
     const agent = await agentAt(places.agentSocket)
     const [named, usual] = [places.named.map(fileAt), places.usual.map(fileAt)]

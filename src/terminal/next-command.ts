@@ -1,6 +1,6 @@
 /** Builds a command to paste from the user's own command line and an advised run. */
 import { shell } from '../advised-command.js'
-import { isOperationWord, operationAndMode, type OperationWord } from '../cluster/operations.js'
+import { isOperationName, operationAndMode, type OperationName } from '../cluster/operations.js'
 import { inputsUsedBy } from '../command-line/inputs-used.js'
 import { INPUT_FLAGS, SWITCHES } from '../command-line/arguments.js'
 import { isSecretVariable, redactWords } from '../etcd/settings/hidden.js'
@@ -24,7 +24,7 @@ export const commandBuilder =
   ({ set = {}, asBefore, onlyHosts }) => {
     const current = source.read('operation')
     const { operation = current, ...changes } = set
-    if (asBefore || onlyHosts || !isOperationWord(operation) || !isOperationWord(current)) return undefined
+    if (asBefore || onlyHosts || !isOperationName(operation) || !isOperationName(current)) return undefined
     const isKept = (name: string): boolean => carriesOver(name, current, operation)
     if (source.read('endpoints') !== '' && !isKept('endpoints')) return undefined
     const options = new Map([...flags].filter(([name]) => isKept(name)))
@@ -52,7 +52,7 @@ export const commandBuilder =
  */
 const FOR_ONE_OPERATION = /^(?:allow-.*|confirm|version|gone-members|cancel-restore|health-timeout)$/
 
-const carriesOver = (name: string, from: OperationWord, to: OperationWord): boolean => {
+const carriesOver = (name: string, from: OperationName, to: OperationName): boolean => {
   if (name === 'operation' || name === 'cluster') return false
   if (from === to) return true
   const isRelated = operationAndMode(from).operation === operationAndMode(to).operation

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest'
 import type { ApplyContext, RunEngine } from '../../../src/apply/context.js'
 import { relocate } from '../../../src/apply/stages/relocate.js'
-import type { FolderMove } from '../../../src/cluster/places.js'
+import type { DirectoryMove } from '../../../src/cluster/paths.js'
 import { POLICY, setUp } from '../../engine/rolling.fixture.js'
 import { hostsThat } from '../context.fixture.js'
 
 const SHOWN = 'LoadState=loaded\nActiveState=failed\nSubState=failed\nResult=exit-code\n'
 
 /** Returns the error for a member that starts neither after `moves` nor after they are rolled back. */
-const failureWith = async (moves: readonly FolderMove[]): Promise<string> => {
+const failureWith = async (moves: readonly DirectoryMove[]): Promise<string> => {
   const { run } = setUp(['good', 'good', 'good'])
   const { context } = hostsThat((_, { label }) =>
     label === 'move the data of the member'

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { afterAll, beforeAll, expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import { OPERATION_WORDS } from '../../../src/cluster/operations.js'
+import { OPERATION_VALUES } from '../../../src/cluster/operations.js'
 import { diagnosisOf, lastingCausesIn } from '../support/diagnosis.js'
 import { fill } from '../support/fill.js'
 import { finding, findingsOf } from '../support/findings.js'
@@ -238,5 +238,5 @@ step(
 )
 
 step('every operation has passed at least once', () => {
-  expect(cluster.operations).toEqual(new Set(['init', ...OPERATION_WORDS]))
+  expect(cluster.operations).toEqual(new Set(['init', ...OPERATION_VALUES]))
 })

@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { expect } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
 import { BUNDLE, run, type RunResult } from '../../../lab/runner.js'
-import type { OperationWord } from '../../../src/cluster/operations.js'
+import type { OperationName } from '../../../src/cluster/operations.js'
 import { brokenSafety } from '../../invariants/outside.js'
 import { describedInputs } from '../../workflows/described.js'
 import { outsideClient } from '../support/cluster-at-work.js'
@@ -85,7 +85,7 @@ export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client
   let workflow: Texts = { ...inputs, soak: '0s' }
   let acknowledged: readonly Acknowledged[] = []
 
-  const go = async (operation: OperationWord, more: Texts = {}): Promise<RunResult> => {
+  const go = async (operation: OperationName, more: Texts = {}): Promise<RunResult> => {
     const result = await run({ ...workflow, operation, ...more }, options)
     published.push(publishedBy(result))
     expect(result.report, `ended with ${result.signal ?? result.exitCode}\n${shownLog(result)}`).toBeDefined()
@@ -121,7 +121,7 @@ export const describedCluster = (lab: Lab, folder: string, inputs: Texts, client
     /** Changes inputs for all runs to come, as a commit to the workflow would. */
     edit: (more: Texts): void => void (workflow = { ...workflow, ...more }),
     /** Runs an operation that must pass and change nothing. */
-    look: (operation: OperationWord, more: Texts = {}): Promise<RunResult> =>
+    look: (operation: OperationName, more: Texts = {}): Promise<RunResult> =>
       changingNothing(lab, async () => succeeded(await go(operation, more))),
     /** Returns each member's status. */
     statuses: () => Promise.all(HOSTS.map((host) => ask<Status>(host, '/v3/maintenance/status'))),

@@ -1,7 +1,7 @@
 import { redactUnitLines, redactValue, redactWords } from '../../../src/etcd/settings/hidden.js'
-import { etcdCommand, findPlaces } from '../../../src/etcd/unit/found-start.js'
-import { inheritedIn, inputsFromUnit } from '../../../src/etcd/unit/read-unit.js'
-import { INHERITED } from '../../../src/etcd/unit/unit.js'
+import { etcdCommand, locationsOf } from '../../../src/etcd/unit/found-start.js'
+import { inheritedFromUnit, inputsFromUnit } from '../../../src/etcd/unit/read-unit.js'
+import { INHERITED_COMMENT } from '../../../src/etcd/unit/unit.js'
 import { parseCandidates, parseService } from '../../../src/host/find-etcds.js'
 import { parseEtcdVariables } from '../../../src/host/parse-etcds.js'
 import { parseFacts } from '../../../src/host/parse-facts.js'
@@ -128,11 +128,11 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     share: 0.15,
   },
   {
-    name: 'etcdCommand, findPlaces',
+    name: 'etcdCommand, locationsOf',
     read: (text) => [
       etcdCommand(text.split(' ')),
-      findPlaces({ argv: [], unitText: text }),
-      findPlaces({ argv: ['etcd', `--data-dir=${text}`], variables: { ETCD_WAL_DIR: text }, folder: '/x' }),
+      locationsOf({ argv: [], unitText: text }),
+      locationsOf({ argv: ['etcd', `--data-dir=${text}`], variables: { ETCD_WAL_DIR: text }, folder: '/x' }),
     ],
     samples: [
       '[Service]\nEnvironment=A=b\nExecStart=/usr/bin/etcd --data-dir=${A}/c',
@@ -146,10 +146,10 @@ export const FACTS_OF_HOSTS: readonly Parser[] = [
     share: 0.3,
   },
   {
-    name: 'inputsFromUnit, inheritedIn',
-    read: (text) => [inputsFromUnit(text), inheritedIn(text)],
+    name: 'inputsFromUnit, inheritedFromUnit',
+    read: (text) => [inputsFromUnit(text), inheritedFromUnit(text)],
     samples: [
-      `[Service]\nNice=1\n${INHERITED} a\nExecStart=/b/etcd --a=1 --advertise-client-urls=https://[::2]:1 --listen-metrics-urls=http://0.0.0.0:2`,
+      `[Service]\nNice=1\n${INHERITED_COMMENT} a\nExecStart=/b/etcd --a=1 --advertise-client-urls=https://[::2]:1 --listen-metrics-urls=http://0.0.0.0:2`,
     ],
     share: 0.3,
   },

@@ -10,7 +10,7 @@ import { knownMembers } from '../../../src/etcd/storage/database.js'
 import {
   lastWalEntry,
   membersInSnapshot,
-  membersSwitchedTo,
+  parseConfigSwitch,
   peerUrlsInLogEntry,
   peerUrlsInRaftSnapshot,
   walIdentity,
@@ -19,7 +19,7 @@ import {
   parseExecStart,
   parseUnit,
   quoteArgument,
-  quoteProgram,
+  quoteBinaryPath,
   splitWords,
 } from '../../../src/etcd/unit/parse-unit.js'
 import { renderFirstStart, replaceFlagValues } from '../../../src/etcd/unit/rewrite-start.js'
@@ -154,14 +154,14 @@ export const FILES: readonly Parser[] = [
     ],
   },
   {
-    name: 'quoteArgument, quoteProgram',
-    read: (text) => [quoteArgument(text), quoteProgram(text)],
+    name: 'quoteArgument, quoteBinaryPath',
+    read: (text) => [quoteArgument(text), quoteBinaryPath(text)],
     samples: ['--initial-cluster=a=https://10.0.0.1:2380', 'a b "c" \\d $e %f \t'],
     // The binary is an absolute path, and no argument contains NUL.
     invariant: (text) => {
       const argv = ['/bin/etcd', ...text.split('\0').map((word) => `-${word}`)]
       const [program = '', ...rest] = argv
-      const line = [quoteProgram(program), ...rest.map(quoteArgument)].join(' ')
+      const line = [quoteBinaryPath(program), ...rest.map(quoteArgument)].join(' ')
       return differs('read back', parseExecStart(`[Service]\nExecStart=${line}\n`), argv)
     },
   },
@@ -177,7 +177,7 @@ export const FILES: readonly Parser[] = [
         peerUrlsInRaftSnapshot(octets),
         peerUrlsInLogEntry(text),
         missingCommitMark(octets, 6n),
-        membersSwitchedTo(text),
+        parseConfigSwitch(text),
         extractRaftSnapshot(text),
       ]
     },

@@ -6,7 +6,7 @@ import {
   proxyFor,
   formatVariable,
 } from '../../../src/etcd/settings/environment.js'
-import { flagsIn } from '../../../src/etcd/settings/settings.js'
+import { parseFlags } from '../../../src/etcd/settings/settings.js'
 import { Failure } from '../../../src/failure.js'
 import { parseSyncTimes } from '../../../src/host/data.js'
 import { explainExecError } from '../../../src/host/etcdctl.js'
@@ -197,7 +197,7 @@ export const HOST: readonly Parser[] = [
   },
   {
     name: 'flagsIn',
-    read: (text) => [flagsIn(text.split('\n')), flagsIn(text.split('\0'))],
+    read: (text) => [parseFlags(text.split('\n')), parseFlags(text.split('\0'))],
     samples: ['etcd\n--name=a\n-data-dir\n/x\n--b'],
   },
   {

@@ -1,7 +1,7 @@
 /** Observations of adopted clusters with plain HTTP, and their migration steps toward TLS. */
 import { type Desired, KEPT_INPUTS } from '../../../src/cluster/desired.js'
 import { type Member, withScheme } from '../../../src/cluster/member.js'
-import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
+import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
@@ -88,7 +88,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
     '/etc/etcd.yml': `${settings.map(([name, value]) => `${name}: ${value}\n`).join('')}peer-transport-security:\n`,
   }
   const stat = { mode: '600', owner: 'etcd', group: 'etcd', modified: 0 }
-  const read = (file: WantedFile): CheckedFile => ({
+  const read = (file: FileToCheck): CheckedFile => ({
     ...file,
     state: 'ok',
     pem: texts[file.path] ?? '',

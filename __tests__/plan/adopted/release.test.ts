@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { type Desired, KEPT_INPUTS, type KeptInput } from '../../../src/cluster/desired.js'
 import type { EnvironmentRow } from '../../../src/cluster/facts/service.js'
 import type { Member } from '../../../src/cluster/member.js'
-import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
+import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { withAdoptedFacts } from '../../../src/observe/discovered.js'
 import {
@@ -76,7 +76,7 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
     '/etc/kv.yml': config,
   }
   const stat = { mode: '600', owner: 'kv', group: 'kv', modified: 0 }
-  const read = (file: WantedFile): CheckedFile => ({
+  const read = (file: FileToCheck): CheckedFile => ({
     ...file,
     state: 'ok',
     pem: texts[file.path] ?? '',

@@ -4,7 +4,7 @@ import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { NOTHING_CHANGED } from '../../../src/failure.js'
 import { blockedFailure } from '../../../src/plan/blocked.js'
-import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
+import { classifySituation } from '../../../src/plan/bootstrap/situation.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
@@ -95,7 +95,7 @@ describe('hosts that have lost their member data', () => {
     ],
   ]
   it.each(cases)('block the deploy if %s', (_, observed, summary, kinds) => {
-    expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
+    expect(classifySituation(w.desired, observed).kind).toBe('mixed')
     const text = sentence(observed)
     expect(text.startsWith(summary)).toBe(true)
     expect(findingsIn(observed)).toEqual(kinds.map((kind, at) => finding(kind, w.names[at]!)))
@@ -130,7 +130,7 @@ describe('hosts that have lost their member data', () => {
     ['data-of-other-cluster', { dataOf: { clusterId: 'c0ffee', memberId: 'ab' } }, 'c0ffee'],
   ])('do not count %s toward the quorum', (kind, change, fact) => {
     const observed = w.world(hosts(w.runningHost, w.but(stopped, change), lost), answers)
-    expect(judgeSituation(w.desired, observed)).toMatchObject({
+    expect(classifySituation(w.desired, observed)).toMatchObject({
       summary: two,
       findings: [{ kind: 'has-data' }, { kind, problem: mentioning(fact) }, { kind: LOST }],
     })
@@ -157,8 +157,8 @@ describe('hosts that have lost their member data', () => {
 
   it('are not reported for hosts that were prepared and never started', () => {
     const ready = w.but(w.readyHost, { bootstrapMarker: w.marker })
-    expect(judgeSituation(w.desired, w.world(hosts(ready, ready, w.bareHost))).kind).toBe('fresh')
-    expect(judgeSituation(w.desired, w.world(hosts(w.waitingHost, ready, ready))).kind).toBe('unfinished')
+    expect(classifySituation(w.desired, w.world(hosts(ready, ready, w.bareHost))).kind).toBe('fresh')
+    expect(classifySituation(w.desired, w.world(hosts(w.waitingHost, ready, ready))).kind).toBe('unfinished')
   })
 })
 

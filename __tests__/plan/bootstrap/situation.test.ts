@@ -3,7 +3,7 @@ import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { NOTHING_CHANGED } from '../../../src/failure.js'
 import { blockedFailure } from '../../../src/plan/blocked.js'
-import { judgeSituation } from '../../../src/plan/bootstrap/situation.js'
+import { classifySituation } from '../../../src/plan/bootstrap/situation.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { planKind } from '../../../src/plan/plan-kind.js'
 import { type PlanKind } from '../../../src/plan/plan.js'
@@ -137,7 +137,7 @@ describe('classifying the hosts as blank, partly bootstrapped, a cluster or mixe
     ],
   ]
   it.each(cases)('%s', (_, observed, kind) => {
-    expect(judgeSituation(w.desired, observed).kind).toBe(kind)
+    expect(classifySituation(w.desired, observed).kind).toBe(kind)
     if (kind === 'mixed') expect(planKind(makePlan(w.desired, observed, { now: w.now }))).toBe('blocked')
   })
 
@@ -148,7 +148,7 @@ describe('classifying the hosts as blank, partly bootstrapped, a cluster or mixe
     const observed = w.world(hosts(startedOnce, startedOnce, marked), {
       cluster: { ...w.cluster, members: listed },
     })
-    expect(judgeSituation(w.desired, observed).kind).toBe('unfinished')
+    expect(classifySituation(w.desired, observed).kind).toBe('unfinished')
   })
 })
 
@@ -185,7 +185,7 @@ describe('the refusal for hosts in a mixed state', () => {
   it('reports the cluster of each host if there are several clusters', () => {
     const elsewhere = [{ member: w.names[2]!, clusterId: 'abc' }]
     const observed = { ...w.convergedWorld, cluster: { ...w.cluster, elsewhere } }
-    expect(judgeSituation(w.desired, observed).kind).toBe('mixed')
+    expect(classifySituation(w.desired, observed).kind).toBe('mixed')
     const text = sentence(observed)
     expect(text).toContain('the hosts belong to several clusters')
     expect(findingsIn(observed)).toContainEqual(

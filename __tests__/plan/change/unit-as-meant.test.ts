@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import { flagsIn } from '../../../src/etcd/settings/settings.js'
+import { parseFlags } from '../../../src/etcd/settings/settings.js'
 import { bootstrapMemberId } from '../../../src/etcd/storage/data.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { unitForExistingMember, wantedUnit } from '../../../src/plan/differences/unit.js'
@@ -100,7 +100,7 @@ const CASES: readonly [
 describe('the unit for an existing member', () => {
   it.each(CASES)('has the right initial-cluster flags for %s', (_, observed, cluster, state, list, token) => {
     const text = unitForExistingMember(w.desired, member, observed, cluster)
-    const flags = flagsIn(parseExecStart(text)!)
+    const flags = parseFlags(parseExecStart(text)!)
     expect(flags.get('--initial-cluster-state')).toEqual([state])
     expect(flags.get('--initial-cluster')?.[0]?.startsWith(list)).toBe(true)
     expect(flags.get('--initial-cluster-token')).toEqual([token])

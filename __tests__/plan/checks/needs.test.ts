@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { readShell } from '../../../script/generators/shell-json.js'
 import type { Desired } from '../../../src/cluster/desired.js'
-import type { HostOffers } from '../../../src/cluster/facts/offers.js'
+import type { HostCapabilities } from '../../../src/cluster/facts/capabilities.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import { renderUnit } from '../../../src/etcd/unit/unit.js'
 import { checkHost } from '../../../src/plan/checks/checks.js'
@@ -27,7 +27,7 @@ const member = w.members[0]!
 const BIN = w.desired.layout.binDir
 
 interface Case {
-  readonly offers: Partial<HostOffers>
+  readonly offers: Partial<HostCapabilities>
   readonly host?: Partial<HostObserved>
   readonly desired?: Desired
 }

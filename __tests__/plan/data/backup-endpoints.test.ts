@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterAnswers } from '../../../src/cluster/status/answers.js'
-import { planBackupFromEndpoints, seenAtEndpoints } from '../../../src/plan/data/backup-endpoints.js'
+import { planBackupFromEndpoints, evaluateEndpoints } from '../../../src/plan/data/backup-endpoints.js'
 import { membersIn } from '../../../src/plan/stage.js'
 import { good, IDS, nameOf, unhealthy, withAlarms, withStatus } from '../../cluster/answers.fixture.js'
 
 const planOf = (answers: ClusterAnswers, denial?: string) =>
-  planBackupFromEndpoints({ ...seenAtEndpoints(answers, ''), denial }, 'backups')
+  planBackupFromEndpoints({ ...evaluateEndpoints(answers, ''), denial }, 'backups')
 const down = (answers: ClusterAnswers, ...which: readonly number[]): ClusterAnswers => ({
   ...answers,
   endpoints: answers.endpoints.map((one, at) => (which.includes(at) ? unhealthy(one, 'no answer') : one)),

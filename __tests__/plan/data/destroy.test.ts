@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { MemberHome, MemberToDestroy } from '../../../src/cluster/data/destroy.js'
-import type { DestroyAsked } from '../../../src/cluster/data/snapshots.js'
+import type { MemberPaths, MemberToDestroy } from '../../../src/cluster/data/destroy.js'
+import type { DestroyRequest } from '../../../src/cluster/data/snapshots.js'
 import { serviceAndDirectoriesOf, planDestroy, etcdsSharingDataDir } from '../../../src/plan/data/destroy.js'
 import type { Finding, Plan } from '../../../src/plan/plan.js'
 import { planLines } from '../../../src/report/lines.js'
@@ -28,8 +28,8 @@ const DESTROYED: Change = {
   data: [],
   clusterId: '',
   members: [],
-  notedClusterId: 'c1',
-  setAside: ['/d/member.removed-c1-1'],
+  recordedClusterId: 'c1',
+  oldData: ['/d/member.removed-c1-1'],
 }
 
 /** The member list of etcd 3.5.16 after the first member has moved. */
@@ -39,7 +39,7 @@ const movedAs = (name: string): Change => ({
 const LOST: Change = { isActive: false, data: [], clusterId: '', memberId: '', members: [] }
 
 /** Plans for three running members of cluster c1, with changes to all and to the first one. */
-const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked> = {}): Plan =>
+const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyRequest> = {}): Plan =>
   planDestroy(
     { ...w.desired, operation: 'destroy', destroy: { confirm: 'c1', gone: [], removeData: false, ...asked } },
     rows.map(({ id, name, peerUrls }, index) => ({
@@ -49,16 +49,16 @@ const plan = (all: Change = {}, first: Change = {}, asked: Partial<DestroyAsked>
       isOurUnit: true,
       isActive: true,
       isEnabled: true,
-      isFenced: false,
+      isStartBlocked: false,
       wantedBy: [],
       sharers: [],
       hasOurFiles: false,
       data: ['/d/member'],
-      setAside: [],
-      fixed: [],
+      oldData: [],
+      unrenamable: [],
       clusterId: 'c1',
       memberId: id,
-      notedClusterId: '',
+      recordedClusterId: '',
       members: rows,
       addresses: [],
       ...all,
@@ -84,7 +84,7 @@ describe('the plan of destroy', () => {
     ["another tool's unit that an earlier release only disabled", plan({ ...DESTROYED, unit: '/u' }), 3],
     [
       "another tool's unit that is already prevented from starting",
-      plan({ ...DESTROYED, unit: '/u', isFenced: true }),
+      plan({ ...DESTROYED, unit: '/u', isStartBlocked: true }),
       0,
     ],
     [
@@ -95,7 +95,7 @@ describe('the plan of destroy', () => {
     ['a destroyed cluster with remove-data', plan(DESTROYED, {}, { removeData: true }), 3],
     [
       'old data of another cluster',
-      plan({ ...DESTROYED, setAside: ['/d/member.removed-c12-1'] }, {}, { removeData: true }),
+      plan({ ...DESTROYED, oldData: ['/d/member.removed-c12-1'] }, {}, { removeData: true }),
       0,
     ],
     ['a member in gone-members', plan(FOURTH, {}, { gone: ['fourth'] }), 3],
@@ -114,11 +114,11 @@ describe('the plan of destroy', () => {
   )
 
   const REFUSED = [
-    ['confirm-mismatch', plan({ clusterId: 'c2', notedClusterId: 'c1' })],
-    ['confirm-mismatch', plan({ ...DESTROYED, notedClusterId: 'c2' })],
+    ['confirm-mismatch', plan({ clusterId: 'c2', recordedClusterId: 'c1' })],
+    ['confirm-mismatch', plan({ ...DESTROYED, recordedClusterId: 'c2' })],
     ['destroy-mixed', plan({}, { clusterId: 'c2' })],
     ['destroy-unknown-id', plan({ clusterId: '' })],
-    ['destroy-fixed-data', plan({}, { fixed: ['/d/member'] })],
+    ['destroy-fixed-data', plan({}, { unrenamable: ['/d/member'] })],
     ['change-unconfirmed', plan({}, { isMoving: true })],
     ['destroy-unlisted', plan(FOURTH)],
     ['destroy-unlisted', plan(movedAs(''), LOST)],
@@ -153,7 +153,7 @@ describe('the plan of destroy', () => {
     })
     const on = { enabled: true }
     const etcds = [etcd('etcd', '/d', on), etcd('a', '/d/', on), etcd('b', '/e', on), etcd('c', '/d')]
-    expect(etcdsSharingDataDir(service('--data-dir=/d') as MemberHome, etcds)).toEqual([
+    expect(etcdsSharingDataDir(service('--data-dir=/d') as MemberPaths, etcds)).toEqual([
       { owner: 'a', isInUse: true },
     ])
   })
@@ -177,7 +177,7 @@ describe('the plan of destroy', () => {
   it('lists what is deleted and what stays', () =>
     expect(
       planLines(
-        plan({}, { isOurUnit: false, setAside: ['/d/member.kept-1'] }, { confirm: '', removeData: true }),
+        plan({}, { isOurUnit: false, oldData: ['/d/member.kept-1'] }, { confirm: '', removeData: true }),
       ),
     ).toMatchInlineSnapshot(`
       [

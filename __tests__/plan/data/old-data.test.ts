@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { type OldData, setAsideFolderIn, timeSetAside } from '../../../src/cluster/data/old-data.js'
+import { type OldData, parseOldDataDirectory, oldDataTime } from '../../../src/cluster/data/old-data.js'
 import type { EtcdCandidate } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { renderMessage } from '../../../src/message.js'
 import { oldDataAdvice } from '../../../src/plan/checks/old-data-advice.js'
-import { oldDataPlaces } from '../../../src/plan/data/old-data-paths.js'
+import { oldDataLocations } from '../../../src/plan/data/old-data-paths.js'
 import { chooseOldData, planOldDataRemoval } from '../../../src/plan/data/old-data.js'
 import { running } from '../change/worlds.js'
 import * as w from '../world.js'
@@ -13,7 +13,7 @@ const DAY_MS = 86_400_000
 const copy = (member: string, day: number, more: Partial<OldData> = {}): OldData => {
   const name = `member.removed-${member}1-2026120${day}T030000Z`
   const facts = { size: 1, clusterId: 'c1', revision: '5', index: '9' }
-  return { member, name, path: `/d/${name}`, time: timeSetAside(name), ...facts, ...more }
+  return { member, name, path: `/d/${name}`, time: oldDataTime(name), ...facts, ...more }
 }
 
 it.each([
@@ -26,7 +26,7 @@ it.each([
   ['member.moved-20261301T030000Z', false],
   ['member', false],
 ])('the path %s is recognized as old data that this action renamed: %s', (text, isOurs) =>
-  expect(setAsideFolderIn(text) !== '').toBe(isOurs),
+  expect(parseOldDataDirectory(text) !== '').toBe(isOurs),
 )
 
 describe('the choice of a renamed old data directory as the source of a restore', () => {
@@ -100,7 +100,7 @@ describe('the directories that are searched for old, renamed member data', () =>
   })
   const own = etcd('events', '/e')
   const inInputs = `${w.desired.layout.dataDir}/member`
-  const beside = (...others: EtcdCandidate[]) => oldDataPlaces(w.desired.layout, own, [own, ...others])
+  const beside = (...others: EtcdCandidate[]) => oldDataLocations(w.desired.layout, own, [own, ...others])
 
   it('include the requested data-dir only on a host without another etcd', () => {
     expect(beside().folders).toContain(inInputs)

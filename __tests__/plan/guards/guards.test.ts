@@ -7,7 +7,7 @@ import type { UnfinishedWork } from '../../../src/plan/guards/unfinished-work.js
 import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, aboutMembers } from '../../../src/plan/plan.js'
 import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
-import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
+import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { mustBeWithoutAlarms } from '../../../src/run/deploy/requirements.js'
 import { stagesOf } from '../acts.js'
 import { type Change, changed, cluster, service } from '../change/worlds.js'
@@ -176,7 +176,7 @@ describe('expect-cluster-id', () => {
     const committed = record('committed')
     const kindsFor = (id: string) => {
       const hosts = interrupted(['committed', 'committed', 'committed'], { desired: asking('restore', id) })
-      return kindsOf(planRestOfRestore(hosts, committed, w.now))
+      return kindsOf(planResumedRestore(hosts, committed, w.now))
     }
     expect([committed.oldClusterId, committed.clusterId, 'abc'].map(kindsFor)).toEqual([
       [],
@@ -192,7 +192,7 @@ describe('expect-cluster-id', () => {
         desired: asking('restore', id),
       })
       const committed = { ...record('committed'), oldClusterId: '', expectClusterId: 'def' }
-      return kindsOf(planRestOfRestore(hosts, committed, w.now))
+      return kindsOf(planResumedRestore(hosts, committed, w.now))
     }
     expect([clusterId, 'def', 'abc'].map(kindsFor)).toEqual([[], [], ['unexpected-cluster']])
   })

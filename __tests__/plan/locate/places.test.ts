@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Member } from '../../../src/cluster/member.js'
 import type { CheckedFile, EtcdCandidate } from '../../../src/cluster/observed-host.js'
-import type { GivenPlaces } from '../../../src/cluster/places.js'
+import type { GivenPaths } from '../../../src/cluster/paths.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import {
   chooseCluster,
@@ -40,7 +40,7 @@ const running = (...args: Parameters<typeof stopped>): EtcdCandidate => ({
 })
 const [main, events] = [running('main', 2380), running('events', 2384)]
 
-it.each<[string, EtcdCandidate, GivenPlaces, boolean]>([
+it.each<[string, EtcdCandidate, GivenPaths, boolean]>([
   ['the requested service name', running('etcd', 2384), { peerPort: 2390 }, true],
   ['the requested client port', main, { peerPort: 2390 }, true],
   ['the requested peer port', main, { clientPort: 2479 }, true],
@@ -59,7 +59,7 @@ it.each<[string, EtcdCandidate, GivenPlaces, boolean]>([
 )
 
 describe('the selection of a cluster on the hosts', () => {
-  it.each<[string, EtcdCandidate[], GivenPlaces, string]>([
+  it.each<[string, EtcdCandidate[], GivenPaths, string]>([
     ['takes the only cluster, at any port', [events], {}, 'events'],
     ['prefers the cluster at port 2380', [events, main], {}, 'main'],
     ['selects by peer port', [main, events], { peerPort: 2384 }, 'events'],
@@ -206,7 +206,7 @@ describe('the discovery of etcdctl and a client certificate on a host', () => {
     '--trusted-ca-file=/ca.pem --cert-file=/s --key-file=/sk --peer-cert-file=/p --peer-key-file=/pk'
   const etcd = running('main', 2380, ...flags.split(' '))
 
-  it.each<[string, Record<string, Partial<CheckedFile>>, GivenPlaces, string]>([
+  it.each<[string, Record<string, Partial<CheckedFile>>, GivenPaths, string]>([
     ['prefers the server certificate', {}, {}, '/opt/bin/etcdctl /sk'],
     [
       'uses the peer certificate if the server certificate is not valid for clients',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import type { FolderMove } from '../../../src/cluster/places.js'
+import type { DirectoryMove } from '../../../src/cluster/paths.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import { wantedUnit } from '../../../src/plan/differences/unit.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
@@ -36,7 +36,7 @@ describe('a move of member data to other directories', () => {
       name: string,
       from: readonly [string, string],
       to: readonly [string, string],
-      moves: readonly FolderMove[],
+      moves: readonly DirectoryMove[],
     ]
   >([
     ['the WAL to a separate disk', [DATA, ''], [DATA, '/fast'], [[WAL, '/fast/wal']]],

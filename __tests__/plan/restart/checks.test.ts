@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
-import type { BootFacts, FleetingPath } from '../../../src/cluster/roll/restarts.js'
+import type { BootFacts, NonPersistentPath } from '../../../src/cluster/roll/restarts.js'
 import { certifiedIn } from '../../../src/plan/stages/planners.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { type Change, changed, cluster, down, service, statuses, unit } from '../change/worlds.js'
@@ -21,7 +21,7 @@ import {
   EVENTS,
 } from './restart.fixture.js'
 
-const fleeting = (kind: FleetingPath['kind'], place: string): Partial<BootFacts> => ({
+const fleeting = (kind: NonPersistentPath['kind'], place: string): Partial<BootFacts> => ({
   fleeting: ['/data/etcd', '/data/wal'].map((path) => ({ kind, path, place })),
 })
 const installed =

@@ -1,6 +1,6 @@
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
-import type { BootFacts, TurnNote } from '../../../src/cluster/roll/restarts.js'
+import type { BootFacts, RestartMarker } from '../../../src/cluster/roll/restarts.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan } from '../../../src/plan/plan.js'
 import { membersIn } from '../../../src/plan/stage.js'
@@ -43,7 +43,7 @@ export const turnsOf = (plan: Plan) => membersIn(readyOf(plan).stages, 'restart'
 
 export const NEEDS = { need: { answer: 'yes', reason: 'it has a new kernel' } } as const
 export const CANNOT_TELL = { need: { answer: 'unknown', reason: 'it has no kernel in /boot' } } as const
-export const noted = (more: Partial<TurnNote> = {}) => ({
+export const noted = (more: Partial<RestartMarker> = {}) => ({
   note: { ageMs: HOUR_MS, hadEffect: true, isOpen: false, ...more },
 })
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { programsToOpen } from '../../../src/plan/restore/binaries.js'
+import { chooseBinariesForSnapshot } from '../../../src/plan/restore/binaries.js'
 import { running } from '../change/worlds.js'
 import * as w from '../world.js'
 
@@ -15,7 +15,10 @@ it.each<[runs: string, minor: string, taken: string, asked: string, opens: strin
   'on etcd %s, a snapshot from %j (%j) with the version input %j is opened by the binaries: %s',
   (runs, minor, release, version, opens) => {
     const desired = { release: { ...w.desired.release, version } }
-    const programs = programsToOpen(desired, running(runs, runs, runs), w.names[0]!, { minor, release })
+    const programs = chooseBinariesForSnapshot(desired, running(runs, runs, runs), w.names[0]!, {
+      minor,
+      release,
+    })
     expect(programs === 'installed' ? programs : programs.version).toBe(opens)
   },
 )

@@ -5,7 +5,7 @@ import {
   refuseSnapshotOfNeighbour,
   refuseSnapshotOfSuccessor,
   requireRecentSnapshot,
-  type SnapshotWanted,
+  type SnapshotSelector,
   storedSnapshot,
 } from '../../../src/plan/restore/choose-snapshot.js'
 
@@ -50,7 +50,7 @@ describe('the choice of a snapshot file for a restore', () => {
     expect(chooseSnapshot([OLD, NEW, BY_HAND], { from: LATEST, clusterId: '', dir })).toBe(NEW)
   })
 
-  it.each<[SnapshotWanted['from'], string, string]>([
+  it.each<[SnapshotSelector['from'], string, string]>([
     [LATEST, '', 'the hosts have snapshots of several clusters'],
     [at('2025-12-31T00:00:00Z'), 'c1', 'of cluster c1 from 2025-12-31T00:00:00Z or earlier'],
     [named('lates'), 'c1', 'lates is neither a file on this machine nor in /backups on any host'],

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import type { RestoreAsked } from '../../../src/cluster/data/snapshots.js'
+import type { RestoreRequest } from '../../../src/cluster/data/snapshots.js'
 import { clientCounter, type Clients } from '../../../src/cluster/keys/clients.js'
 import type { RestoreSituation } from '../../../src/plan/restore/old-cluster.js'
 import { newRestoreRecord, planRestore } from '../../../src/plan/restore/restore.js'
-import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
+import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { readyOf } from '../acts.js'
 import { digestFor } from '../digest.fixture.js'
 import * as w from '../world.js'
 import { findingsIn, interrupted, proven, record, situation } from './fixtures.js'
 
-type Leases = RestoreAsked['leases']
+type Leases = RestoreRequest['leases']
 
 /** A key that ends in `*` has a lease. */
 const clientsOf = (...keys: readonly string[]): Clients => {
@@ -121,7 +121,7 @@ describe('the plan of a restore', () => {
     ['revoke', 'keep', ['restore-has-other-inputs']],
   ])('begun with restore-leases %s and resumed with %s reports the problems %j', (first, second, kinds) => {
     const committed = { ...record('committed'), ...newRestoreRecord(asking(first), proven, 'token') }
-    const plan = planRestOfRestore(
+    const plan = planResumedRestore(
       asking(second, interrupted(['committed', 'begun', 'begun'])),
       committed,
       w.now,

@@ -1,5 +1,9 @@
 /** Hosts, inputs and records for the tests of a restore's plan. */
-import type { RestorePhase, RestoreRecord, RestoreTraces } from '../../../src/cluster/data/restore-record.js'
+import type {
+  RestorePhase,
+  RestoreRecord,
+  RestoreHostFacts,
+} from '../../../src/cluster/data/restore-record.js'
 import type { ChosenSnapshot } from '../../../src/cluster/data/snapshots.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import { clientCounter } from '../../../src/cluster/keys/clients.js'
@@ -47,7 +51,7 @@ export interface Changes {
   readonly desired?: Partial<Desired>
   readonly confirm?: string
   readonly records?: readonly (RestoreRecord | undefined)[]
-  readonly site?: Partial<RestoreTraces>
+  readonly site?: Partial<RestoreHostFacts>
 }
 
 export const situation = ({
@@ -69,9 +73,9 @@ export const situation = ({
   observed: w.world(w.hostsOf(w.but(all, first), all, all)),
   traces: w.names.map((member, index) => ({
     member,
-    fixed: [],
-    closed: [],
-    leftBytes: 0,
+    unrenamable: [],
+    unwritable: [],
+    leftoverBytes: 0,
     ...site,
     ...(records[index] && { record: records[index] }),
   })),

@@ -5,7 +5,7 @@ import type { ClusterObserved } from '../../../src/cluster/observed.js'
 import { planBackup } from '../../../src/plan/data/backup.js'
 import { planDefrag } from '../../../src/plan/data/defrag.js'
 import type { Plan } from '../../../src/plan/plan.js'
-import { type KeysSurveyed, planRestoreKeys, refusalOfWrites } from '../../../src/plan/restore/keys.js'
+import { type KeyComparison, planRestoreKeys, refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planLines } from '../../../src/report/lines.js'
 import { findingsOf, readyOf } from '../acts.js'
 import { running } from '../change/worlds.js'
@@ -64,7 +64,7 @@ const plan = (
   }
   return refusalOfWrites(asked(confirm), observed) ?? planRestoreKeys(asked(), observed, surveyed)
 }
-const planFor = (surveyed: Partial<KeysSurveyed>, desired = asked()): Plan =>
+const planFor = (surveyed: Partial<KeyComparison>, desired = asked()): Plan =>
   planRestoreKeys(
     desired,
     { ...seen, cluster: { ...seen.cluster!, statuses } },

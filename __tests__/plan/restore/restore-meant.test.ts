@@ -14,7 +14,7 @@ import { ownershipFindings } from '../../../src/plan/restore/hosts.js'
 import { releaseFindings } from '../../../src/plan/restore/release.js'
 import { identityFindings, oldRevision, repeatedRestore } from '../../../src/plan/restore/old-cluster.js'
 import { planRestore, preflightFindings } from '../../../src/plan/restore/restore.js'
-import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
+import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { readyOf } from '../acts.js'
 import * as w from '../world.js'
@@ -209,7 +209,7 @@ describe('a problem that keeps a deploy from starting a member', () => {
   ])('also blocks a restore: %s (%#)', (kind, row) => {
     const first = { environment: { given: [row] } }
     const seen = situation({ first })
-    const rest = planRestOfRestore(interrupted(['committed'], { first }), record('committed'), w.now)
+    const rest = planResumedRestore(interrupted(['committed'], { first }), record('committed'), w.now)
     const ofDeploy = startFindings(w.desired, seen.observed, w.members[0]!, seen.observed.hosts[0]!)
     for (const findings of [ofDeploy, preflightFindings(seen, snapshot, w.now), findingsIn(rest)])
       expect(kinds(findings)).toEqual([kind])

@@ -18,7 +18,7 @@ import {
   preflightFindings,
   withRestoreTarget,
 } from '../../../src/plan/restore/restore.js'
-import { planRestOfRestore } from '../../../src/plan/restore/resume.js'
+import { planResumedRestore } from '../../../src/plan/restore/resume.js'
 import { digestFor } from '../digest.fixture.js'
 import { expectWording } from '../findings.js'
 import * as w from '../world.js'
@@ -174,7 +174,7 @@ describe('a restore that an earlier run began', () => {
   const restored = holding(shared.clusterId)
   const next = (seen: RestoreSituation): string => {
     const earlier = committedRestore(seen) ?? repeatedRestore(seen)
-    return earlier ? kindsIn(planRestOfRestore(seen, earlier, w.now)) : 'begins'
+    return earlier ? kindsIn(planResumedRestore(seen, earlier, w.now)) : 'begins'
   }
   it.each<[RestorePhase[], Changes, string]>([
     [['begun'], {}, 'begins'],
@@ -200,7 +200,7 @@ describe('a restore that an earlier run began', () => {
 describe('a restore is refused', () => {
   const preflight = (changes: Changes) => preflightFindings(situation(changes), snapshot, w.now)
   const rest = (more: Changes) =>
-    findingsIn(planRestOfRestore(interrupted(['committed'], more), record('committed'), w.now))
+    findingsIn(planResumedRestore(interrupted(['committed'], more), record('committed'), w.now))
   const { dataDir, files } = w.runningHost(w.members[0]!)
   const file = { path: '', mode: '', owner: '', group: '' }
   const layout = {
@@ -271,8 +271,8 @@ describe('a restore is refused', () => {
     ],
     ['certificate-expired', preflightFindings(situation(theirs), snapshot, new Date('2200-01-01'))],
     ['restore-needs-service', preflight({ ...theirs, all: w.bareHost })],
-    ['not-writable', preflight({ ...theirs, site: { closed: ['/var/lib/etcd'] } })],
-    ['data-not-renamable', preflight({ site: { fixed: ['/var/lib/etcd/member'] } })],
+    ['not-writable', preflight({ ...theirs, site: { unwritable: ['/var/lib/etcd'] } })],
+    ['data-not-renamable', preflight({ site: { unrenamable: ['/var/lib/etcd/member'] } })],
     ['no-space', preflight({ first: { dataDir: { ...dataDir, availableBytes: 300 * 1024 ** 2 } } })],
     [
       'certificate-needed',

@@ -1,7 +1,7 @@
 /** Turns the model into what a run would read from its inputs and hosts. */
 import { type Desired, stayingAndLeavingMembers } from '../../../src/cluster/desired.js'
 import type { Member } from '../../../src/cluster/member.js'
-import type { CheckedFile, HostObserved, WantedFile } from '../../../src/cluster/observed-host.js'
+import type { CheckedFile, HostObserved, FileToCheck } from '../../../src/cluster/observed-host.js'
 import type { ClusterObserved, Observed, UpgradeFacts } from '../../../src/cluster/observed.js'
 import { parseExecStart } from '../../../src/etcd/unit/parse-unit.js'
 import type { Site } from '../../../src/host/site.js'
@@ -207,12 +207,12 @@ const withAdoptedLayout = (facts: HostObserved, host: Host, member: Member): Hos
   const { version, dropIn } = host.adopted!
   const digestOf = (release: string): string => release.padEnd(64)
   const releaseAt = (path: string): string => (path.startsWith('/opt/etcd-deploy/') ? host.version : version)
-  const contentOf = ({ kind, path }: WantedFile): string => {
+  const contentOf = ({ kind, path }: FileToCheck): string => {
     if (kind === 'release') return `${digestOf(releaseAt(path))}etcd Version: ${releaseAt(path)}`
     if (kind !== 'certificate') return ''
     return (path.endsWith('/ca.pem') ? facts.files.ca : facts.files.serverCertificate)!.text
   }
-  const read = (file: WantedFile): CheckedFile => ({
+  const read = (file: FileToCheck): CheckedFile => ({
     ...file,
     state: file.path.endsWith('/etcdutl') && minorOf(releaseAt(file.path)) === '3.4' ? 'missing' : 'ok',
     pem: contentOf(file),

@@ -105,7 +105,12 @@ const planDeployStep = (desired: Desired, observed: Observed): Step => {
 /** The snapshot is from the pause, so it has the cluster version `minor`. */
 const planRestoreStep = (desired: Desired, observed: Observed, minor: string): Step => {
   const snapshot = { ...proven.snapshot, minor, release: '' }
-  const traces = observed.hosts.map(({ member }) => ({ member, fixed: [], closed: [], leftBytes: 0 }))
+  const traces = observed.hosts.map(({ member }) => ({
+    member,
+    unrenamable: [],
+    unwritable: [],
+    leftoverBytes: 0,
+  }))
   const seen = { desired, observed, asked: desired.restore!, from: 'latest', traces }
   const version = restoreVersion(seen, snapshot)
   const situation = withRestoreTarget(seen, { version, token: 'restored' })

@@ -7,7 +7,7 @@ import type { ReadyPlan } from '../../../src/plan/plan.js'
 import { fillUnsetInputs } from '../../../src/plan/unset-inputs/kept-inputs.js'
 import { settingWarnings } from '../../../src/plan/warnings/weak-settings.js'
 import { withWeaknesses } from '../../../src/plan/warnings/weaknesses.js'
-import { mergeSentences } from '../../../src/report/steps.js'
+import { mergeSentences } from '../../../src/report/plan-steps.js'
 import { mentioning } from '../findings.js'
 import * as w from '../world.js'
 

@@ -1,4 +1,4 @@
-import { tlsFilePaths, unitPath } from '../../cluster/places.js'
+import { tlsFilePaths, unitPath } from '../../cluster/paths.js'
 import { BOOTSTRAPPED_ENTRY } from '../../cluster/roll/history.js'
 import { thenRunAgain } from '../../engine/stop.js'
 import { Failure, errorSentence, stepIn } from '../../failure.js'

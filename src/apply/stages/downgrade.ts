@@ -2,7 +2,7 @@
  * The stages around the restarts of a downgrade by one minor version. etcd's answers to `downgrade enable`
  * and `downgrade cancel` do not confirm the result, so each stage reads the state that it needs to reach.
  */
-import { hasDowngradeNote } from '../../cluster/observed.js'
+import { hasDowngradeMarker } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
 import { downgradeEnable } from '../../etcd/api/etcdctl.js'
 import { isDowngradeEnabledIn } from '../../etcd/storage/database.js'
@@ -37,7 +37,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
   const { desired, observed } = context
   const members = membersToAsk(context, items)
   const minor = minorOf(desired.release.version)
-  const isByHand = downgradeTarget(observed.cluster) !== undefined && !hasDowngradeNote(observed.hosts)
+  const isByHand = downgradeTarget(observed.cluster) !== undefined && !hasDowngradeMarker(observed.hosts)
   const began = performance.now()
   const whyNotReady = async (member: SavingMember): Promise<string | undefined> => {
     const status = await readStatusOn(member.site, member.access)
@@ -72,7 +72,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
 
 /** Adds to the failure of the restarts that a downgrade is left half-way, if one is, and the way out. */
 export const withDowngradeState = (error: unknown, { plan, observed }: ApplyContext): unknown => {
-  const isOurs = hasDowngradeNote(observed.hosts) || downgradeTarget(observed.cluster) === undefined
+  const isOurs = hasDowngradeMarker(observed.hosts) || downgradeTarget(observed.cluster) === undefined
   const isUnderWay = goesBackAMinor(plan.upgrade) && membersIn(plan.stages, 'end-downgrade').length > 0
   if (!(error instanceof Failure) || !isOurs || !isUnderWay) return error
   const versions = (plan.upgrade?.from ?? []).map(({ version }) => version)

@@ -1,4 +1,4 @@
-import { type FolderMove, logDirectory } from '../../cluster/places.js'
+import { type DirectoryMove, logDirectory } from '../../cluster/paths.js'
 import { DATA_MOVED_ENTRY, STARTED_AFTER_MOVE_ENTRY } from '../../cluster/roll/history.js'
 import { timeForDatabase } from '../../cluster/sizes.js'
 import { MEMBER_RULES, createMoveEngine } from '../../engine/members.js'
@@ -45,7 +45,7 @@ const HOST_GOES_ON = 'its host keeps trying to finish or roll back the move, and
 const relocateMemberData = async (
   context: ApplyContext,
   host: HostContext,
-  moves: readonly FolderMove[],
+  moves: readonly DirectoryMove[],
 ): Promise<void> => {
   const { startedAt: at, say } = context
   const { member, site } = host

@@ -12,8 +12,8 @@ import { type AuditEntry, restartService } from '../../host/service.js'
 import type { Site } from '../../host/site.js'
 import { ofMember, renderMessage } from '../../message.js'
 import { pendingEdits } from '../../plan/checks/edits.js'
-import { comebackFindings } from '../../plan/restart/start-obstacles.js'
-import { adviceOnServicesDown, strandedServiceFindings } from '../../plan/restart/neighbours.js'
+import { startAgainFindings } from '../../plan/restart/start-obstacles.js'
+import { adviceOnServicesDown, disabledServiceFindings } from '../../plan/restart/neighbours.js'
 import type { Item, StageItems } from '../../plan/stage.js'
 import {
   bootFactsOf,
@@ -68,8 +68,8 @@ const isDueAfterHook = async (
     context.say(`${member}: needs ${facts.need?.answer === 'yes' ? 'a' : 'no'} reboot: ${facts.need?.reason}`)
   if (ifNeeded && facts.need?.answer !== 'yes') return false
   const findings = [
-    ...comebackFindings(desired, observed, member, new Date()),
-    ...strandedServiceFindings(desired, hostOf(observed, { name: member }), facts),
+    ...startAgainFindings(desired, observed, member, new Date()),
+    ...disabledServiceFindings(desired, hostOf(observed, { name: member }), facts),
   ]
   const further = pendingEdits(
     desired,

@@ -28,7 +28,7 @@ import {
   writeRestoreRecord,
 } from '../../host/restore.js'
 import { unprotectSnapshots } from '../../host/stored-snapshots.js'
-import { settingOn } from '../../plan/restore/hosts.js'
+import { nextStartValue } from '../../plan/restore/hosts.js'
 import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { formatDuration } from '../../time/format.js'
@@ -204,7 +204,7 @@ export const stopOldMembers: Executor = async (items, context) => {
   for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
     await awaitOnEachHost(context, group, (host) => {
       // An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
-      const isBehind = settingOn(hostOf(context.observed, host.member), 'backend-batch-interval')
+      const isBehind = nextStartValue(hostOf(context.observed, host.member), 'backend-batch-interval')
       return stopForRestore(host.site, isBehind ? 'wait' : 'kill')
     })
 }

@@ -1,4 +1,4 @@
-import { folderOf } from '../../cluster/places.js'
+import { parentOf } from '../../cluster/paths.js'
 import { ensureDirectories, putFiles } from '../../host/files.js'
 import type { StageItems } from '../../plan/stage.js'
 import { addedTlsFiles, firstCertificateRequest } from '../../plan/state/added-tls.js'
@@ -37,8 +37,8 @@ export const placeTlsFiles = (
     const { serviceName, serviceUser, adopted } = site.layout
     const { ca, serverCertificate, serverKey } = addedTlsFiles(adoptedFactsOf(context, host))
     const pair = await firstPairOf(context, host)
-    const caDir = folderOf(ca)
-    const layout = { serviceName, serviceUser, caDir, binDir: folderOf(caDir), dataDir: '', walDir: '' }
+    const caDir = parentOf(ca)
+    const layout = { serviceName, serviceUser, caDir, binDir: parentOf(caDir), dataDir: '', walDir: '' }
     await ensureDirectories({ ...site, layout })
     const forAll = { mode: '644', owner: 'root', group: 'root' }
     const forEtcd = { mode: '600', owner: serviceUser, group: adopted?.serviceGroup ?? '' }

@@ -1,4 +1,4 @@
-/** Who may use a cluster. A snapshot holds that too, so a restore sets it back like the keys. */
+/** etcd's authentication state. A snapshot includes it, so a restore resets it together with the keys. */
 import { X509Certificate } from 'node:crypto'
 
 /** A digest of each user or role, by its name in latin1; undefined if there are too many to read. */
@@ -19,19 +19,19 @@ export interface EtcdLogin {
   readonly password: () => string
 }
 
-/** The most that a login gets. The limit of a whole call has that much to spare. */
-const LOGIN_MS = 5000
+/** The longest time allowed for a login. The timeout of a whole call includes this much extra time. */
+const MAX_LOGIN_MS = 5000
 
 /**
- * Returns a command line of etcdctl with as much time for its login as for its request, up to `LOGIN_MS`. The
- * login counts as a part of dialling (client/v3/client.go, newClient), and takes a bcrypt comparison and a
- * raft entry, for which two seconds are too few on a busy host.
+ * Raises etcdctl's dial timeout to its command timeout, up to `MAX_LOGIN_MS`. A login is part of dialing
+ * (client/v3/client.go, newClient), and takes a bcrypt comparison and a raft entry. The default of two
+ * seconds is too short for that on a busy host.
  */
 export const withTimeToLogIn = (argv: readonly string[]): readonly string[] => {
-  const msIn = (word = ''): number => Number.parseInt(word.slice(word.indexOf('=') + 1)) || 0
-  const wanted = Math.min(LOGIN_MS, msIn(argv.find((word) => word.startsWith('--command-timeout='))))
-  return argv.map((word) =>
-    word.startsWith('--dial-timeout=') && msIn(word) < wanted ? `--dial-timeout=${wanted}ms` : word,
+  const parseMs = (arg = ''): number => Number.parseInt(arg.slice(arg.indexOf('=') + 1)) || 0
+  const wanted = Math.min(MAX_LOGIN_MS, parseMs(argv.find((arg) => arg.startsWith('--command-timeout='))))
+  return argv.map((arg) =>
+    arg.startsWith('--dial-timeout=') && parseMs(arg) < wanted ? `--dial-timeout=${wanted}ms` : arg,
   )
 }
 

@@ -2,12 +2,12 @@
 import { type KeyRange, prefixRange, showPrefix, showKey } from '../keys/keys.js'
 
 /** In the order of etcd's numbers for them (api/authpb/auth.proto). */
-export const RIGHTS = ['read', 'write', 'readwrite'] as const
-export type Right = (typeof RIGHTS)[number]
+export const PERMISSION_TYPES = ['read', 'write', 'readwrite'] as const
+export type PermissionType = (typeof PERMISSION_TYPES)[number]
 
 /** A right on all keys that begin with a prefix. The empty prefix stands for all keys. */
 export interface Grant {
-  readonly right: Right
+  readonly right: PermissionType
   readonly prefix: string
 }
 
@@ -24,7 +24,7 @@ export interface DeclaredUser {
 
 /** A right as etcd stores it. An empty `to` means the single key `from`. */
 export interface Permission extends KeyRange {
-  readonly right: Right
+  readonly right: PermissionType
 }
 
 /** A user that exists. */
@@ -73,16 +73,16 @@ export const managesUsers = (desired: {
 }): boolean => desired.users !== undefined || desired.authentication !== undefined
 
 /** Checks whether the run issues a client certificate without a common name (CN). */
-export const hasNamelessClients = (desired: {
+export const hasClientsWithoutCn = (desired: {
   readonly certificates: { readonly clients?: readonly { readonly usesPassword?: boolean }[] }
 }): boolean => desired.certificates.clients?.some(({ usesPassword }) => usesPassword) === true
 
 export const permissionOf = ({ right, prefix }: Grant): Permission => ({ right, ...prefixRange(prefix) })
 
-export const includesRight = ({ right }: Pick<Grant, 'right'>, wanted: 'read' | 'write'): boolean =>
+export const grantsAccess = ({ right }: Pick<Grant, 'right'>, wanted: 'read' | 'write'): boolean =>
   right === wanted || right === 'readwrite'
 
-export const describeRights = ({ isRoot, grants }: DeclaredUser): string =>
+export const describePermissions = ({ isRoot, grants }: DeclaredUser): string =>
   isRoot
     ? 'the role root'
     : grants

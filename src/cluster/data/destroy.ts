@@ -2,7 +2,7 @@
 import type { MemberListed } from '../status/answers.js'
 
 /** The service and the directories of a member. `destroy` touches nothing else. */
-export interface MemberHome {
+export interface MemberPaths {
   readonly serviceName: string
   readonly dataDir: string
   /** The value of `--wal-dir`; empty if the log is inside `member` in the data directory. */
@@ -13,7 +13,7 @@ export interface MemberHome {
 }
 
 /** The state of a member's service and directories. */
-export interface HomeState {
+export interface MemberPathsState {
   /** The path of its unit; empty if there is none. */
   readonly unit: string
   readonly isOurUnit: boolean
@@ -24,24 +24,24 @@ export interface HomeState {
   /** Running units that systemd stops with it. */
   readonly dependents?: readonly string[]
   /** True if the drop-in of an earlier `destroy` keeps it from starting. */
-  readonly isFenced: boolean
+  readonly isStartBlocked: boolean
   /** True if our drop-in gives another tool's unit a release or TLS. It stays for a restore. */
   readonly keepsDropIn?: boolean
   /** The units that start it when they start, except the targets of a boot. */
   readonly wantedBy: readonly string[]
   /** True if this action has drop-ins or marker files for the service. */
   readonly hasOurFiles: boolean
-  /** The paths of its data and its log, as far as they exist. */
+  /** The paths of its data and WAL directories, if they exist. */
   readonly data: readonly string[]
-  /** The paths of data that was set aside earlier. */
-  readonly setAside: readonly string[]
+  /** The paths of data that earlier runs renamed and kept. */
+  readonly oldData: readonly string[]
   /** Paths that cannot be renamed safely. */
-  readonly fixed: readonly string[]
+  readonly unrenamable: readonly string[]
   /** The IDs in its log; each empty if that is missing or unreadable. */
   readonly clusterId: string
   readonly memberId: string
   /** The cluster that an unfinished restore or an earlier `destroy` has recorded; empty if neither did. */
-  readonly notedClusterId: string
+  readonly recordedClusterId: string
   /** The member list in its database; empty if that is missing or unreadable. */
   readonly members: readonly MemberListed[]
   /** The IP addresses of its host. They are read only if it has no data. */
@@ -49,9 +49,9 @@ export interface HomeState {
 }
 
 /** A member that was found on its host. */
-export interface MemberToDestroy extends HomeState {
+export interface MemberToDestroy extends MemberPathsState {
   readonly member: string
-  readonly home: MemberHome
+  readonly home: MemberPaths
   /** The other etcds of its host that have the same data directory. */
   readonly sharers: readonly { readonly owner: string; readonly isInUse: boolean }[]
 }

@@ -1,4 +1,4 @@
-/** What a host remembers of clusters that `destroy` or `restore` has ended. */
+/** What a host has recorded of earlier runs: destroyed and restored clusters, and unverified logins. */
 import type { UnfinishedRestore } from './restore-record.js'
 
 /** A member that `destroy` has stopped. Its service may run a new cluster by now. */

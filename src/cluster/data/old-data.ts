@@ -1,5 +1,5 @@
 /**
- * Data that this action has set aside. It stays next to its original directory, with a suffix that gives the
+ * Old data is a data or WAL directory that etcd-deploy renamed instead of deleting it. Its suffix gives the
  * reason: `.removed-ID-TIME` (restore, destroy, a removed member), `.kept-ID-TIME` (force-new-cluster) or
  * `.moved-TIME` (a move to another disk).
  */
@@ -37,38 +37,38 @@ export interface OldDataListing {
   readonly now: string
 }
 
-/** The data that a restore or a destroy has set aside, and what a restore of it needs. */
-export interface WayBack {
+/** The inputs that bring back the data which a restore or a destroy has renamed. */
+export interface UndoInputs {
   /** The value for `restore-from`. */
   readonly name: string
   /** The value for `confirm`; absent if the hosts have no cluster. */
   readonly confirm?: string
 }
 
-const ENDING = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/
+const OLD_DATA_SUFFIX = /\.(?:(?:removed|kept)-[0-9a-z]{1,16}|moved)-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)$/
 
 /**
- * Returns when a data directory was set aside (ISO 8601 in UTC), from the suffix of its name or path; empty
- * if this action did not give it that name.
+ * Returns when a data directory became old data (ISO 8601 in UTC), from the suffix of its name or path.
+ * Returns an empty string if etcd-deploy did not give it that name.
  */
-export const timeSetAside = (name: string): string => {
-  const [, year, month, dayAndHour, minute, second] = ENDING.exec(name) ?? []
+export const oldDataTime = (name: string): string => {
+  const [, year, month, dayAndHour, minute, second] = OLD_DATA_SUFFIX.exec(name) ?? []
   const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`
   return year === undefined || Number.isNaN(Date.parse(time)) ? '' : time
 }
 
-/** Returns the path that a data directory had before it was set aside. */
-export const formerPath = (path: string): string => path.replace(ENDING, '')
+/** Returns the path that a directory had before it became old data. */
+export const formerPath = (path: string): string => path.replace(OLD_DATA_SUFFIX, '')
 
 const DATABASE = '/snap/db'
 
-export const databaseIn = (folder: string): string => `${folder}${DATABASE}`
+export const databaseIn = (directory: string): string => `${directory}${DATABASE}`
 
 /**
- * Returns the directory of set-aside data that a text refers to, directly or as `FOLDER/snap/db`. Returns an
- * empty string for any other text.
+ * Returns the old data directory that a text refers to, directly or as `DIRECTORY/snap/db`. Returns an empty
+ * string for any other text.
  */
-export const setAsideFolderIn = (text: string): string => {
-  const folder = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text
-  return timeSetAside(folder) === '' ? '' : folder
+export const parseOldDataDirectory = (text: string): string => {
+  const directory = text.endsWith(DATABASE) ? text.slice(0, -DATABASE.length) : text
+  return oldDataTime(directory) === '' ? '' : directory
 }

@@ -5,8 +5,8 @@ import type { ChosenSnapshot } from './snapshots.js'
 
 /**
  * The phases of a restore on one host, in order.
- * - `begun`: the service cannot start, and the old data may be set aside. It can still be put back.
- * - `committed`: the new data was verified on all hosts. If any host has this phase, there is no going back.
+ * - `begun`: the service cannot start, and the old data may have been renamed. A rollback is still possible.
+ * - `committed`: the new data was verified on all hosts. If any host has this phase, there is no rollback.
  * - `open`: the service was started on the new data.
  * - `done`: the hooks have run, and a new backup was taken.
  */
@@ -49,16 +49,16 @@ export interface RestoreRecord {
 }
 
 /** The facts of a host that only a restore needs. */
-export interface RestoreTraces {
+export interface RestoreHostFacts {
   readonly member: string
   /** The record of its latest restore; absent if it had none. */
   readonly record?: RestoreRecord
   /** Directories with old data that cannot be renamed, because they are links or mount points. */
-  readonly fixed: readonly string[]
+  readonly unrenamable: readonly string[]
   /** Directories in which the service user cannot create the new data. */
-  readonly closed: readonly string[]
+  readonly unwritable: readonly string[]
   /** The size of new data that an interrupted run has left. It is deleted first. */
-  readonly leftBytes: number
+  readonly leftoverBytes: number
   /** The time since its restored member was started, and whether the host got a backup of it later. */
   readonly since?: { readonly ms: number; readonly hasBackup: boolean }
   /** A revision that a destroyed cluster had reached, in decimal; absent or empty if none is known. */
@@ -81,13 +81,13 @@ export const RESTORE_PAGE = 'docs/restore.md#an-interrupted-restore'
 
 export const FINISH_RESTORE = `run the restore operation again with the same inputs; see ${RESTORE_PAGE}`
 
-/** The way on from an unfinished restore, for people and for programs. */
-interface WayOn {
+/** Advice on an unfinished restore, as text and as the inputs of the next run. */
+interface RestoreAdvice {
   readonly next: string
   readonly advice: AdvisedRun
 }
 
-export const FINISH_COMMITTED_RESTORE: WayOn = {
+export const FINISH_COMMITTED_RESTORE: RestoreAdvice = {
   next: `the restore is committed, so it can only be finished, which loses all writes since the snapshot: ${FINISH_RESTORE}`,
   advice: {
     set: { operation: 'restore', 'cancel-restore': '' },
@@ -96,7 +96,7 @@ export const FINISH_COMMITTED_RESTORE: WayOn = {
   },
 }
 
-export const CANCEL_OR_FINISH_RESTORE: WayOn = {
+export const CANCEL_OR_FINISH_RESTORE: RestoreAdvice = {
   next:
     'to keep the old cluster, which is possible while no host has committed the restore, run deploy with cancel-restore: true; ' +
     `to finish the restore, which loses all writes since the snapshot, ${FINISH_RESTORE}`,

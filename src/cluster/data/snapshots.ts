@@ -1,13 +1,13 @@
-/** The vocabulary of stored snapshots, and of the operations that use them. */
+/** Types for stored snapshots, and for the operations that use them. */
 import { fileTimestamp } from '../../time/format.js'
-import type { UnclearLine } from '../keys/prefixes.js'
+import type { AmbiguousLine } from '../keys/prefixes.js'
 
 /** The snapshot that `restore-from` asks for. */
 export type RestoreFrom =
   | { readonly kind: 'latest' }
   /** The newest snapshot that is not later than `time`, which is ISO 8601 in UTC. */
   | { readonly kind: 'time'; readonly time: string }
-  /** A file in `snapshot-dir`, or data that was set aside, on any host. */
+  /** A file in `snapshot-dir`, or an old data directory, on any host. */
   | { readonly kind: 'name'; readonly name: string }
   /** An absolute path on the host of `member`, or without it on any host. */
   | { readonly kind: 'path'; readonly path: string; readonly member?: string }
@@ -15,7 +15,7 @@ export type RestoreFrom =
   | { readonly kind: 'file'; readonly path: string }
 
 /** The request to restore a cluster, or single keys. */
-export interface RestoreAsked {
+export interface RestoreRequest {
   readonly from: RestoreFrom
   /** The ID of the cluster that is there now, in lower-case hex; empty if `confirm` is not set. */
   readonly confirm: string
@@ -26,7 +26,7 @@ export interface RestoreAsked {
   /** Prefixes of the keys that are written into the running cluster; none: the whole cluster is restored. */
   readonly keys: readonly string[]
   /** Those of `keys` that can be read in other ways too; absent if there are none. */
-  readonly unclear?: readonly UnclearLine[]
+  readonly unclear?: readonly AmbiguousLine[]
   /** Keys whose values differ are written too. */
   readonly overwrite: boolean
   /** What happens to keys that have a lease; absent if `restore-leases` is not set. */
@@ -34,7 +34,7 @@ export interface RestoreAsked {
 }
 
 /** The request to destroy a cluster. */
-export interface DestroyAsked {
+export interface DestroyRequest {
   /** The ID of the cluster, in lower-case hex. Empty only in a plan. */
   readonly confirm: string
   /** Names of members whose hosts are permanently lost. */
@@ -44,7 +44,7 @@ export interface DestroyAsked {
 }
 
 /** A value of `snapshot-keep`. */
-export interface KeepGiven {
+export interface KeepSetting {
   readonly count: number
   /** The start of the run that was given it, ISO 8601 in UTC. */
   readonly time: string
@@ -82,7 +82,7 @@ export interface StoredSnapshot {
   /** The operation that took it; absent if that was not recorded, and it then counts as a backup's. */
   readonly takenBy?: string
   /** The `snapshot-keep` that was last given when it was taken; absent if there was none. */
-  readonly keep?: KeepGiven
+  readonly keep?: KeepSetting
   /** Set if an unfinished restore needs it. */
   readonly inUse?: true
   /** False if its size shows that the file is cut off. */
@@ -201,8 +201,8 @@ const TIMESTAMP = /(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)/
 const MAX_NAMES = 30
 
 /**
- * Returns a snapshot's name, followed by the names to use if it is taken. These have the following seconds
- * instead of a suffix, so that every release can list, restore and delete them.
+ * Returns a snapshot's name, followed by the names to use if it is taken. Each alternative has a timestamp
+ * one second later instead of a suffix, so that every release of etcd-deploy can list, restore and delete it.
  */
 export const candidateSnapshotNames = (name: string): readonly string[] => {
   const timestamp = TIMESTAMP.exec(name)?.[0]

@@ -12,7 +12,7 @@ interface Assignment {
 }
 
 /** Returns an environment file's assignments in order, each with `file` and its line as source. */
-export const assignmentsIn = (text: string, file: string): readonly Assignment[] => {
+export const parseEnvironmentFile = (text: string, file: string): readonly Assignment[] => {
   const found: Assignment[] = []
   const lineAt = lineCounter(text)
   let at = offsetAfterMatch(BLANK, text, 0)
@@ -22,7 +22,7 @@ export const assignmentsIn = (text: string, file: string): readonly Assignment[]
     const equals = offsetAfterMatch(NAME, text, at)
     if (end > at || text[equals] !== '=') at = Math.max(end, equals)
     else {
-      const value = valueAt(text, equals + 1)
+      const value = parseValueAt(text, equals + 1)
       const source = `${file}, line ${lineAt(start)}`
       // systemd does not skip a byte order mark: it becomes part of the first name.
       found.push({ name: withoutTail(text.slice(start, equals), SPACES), value: value.text, source })
@@ -53,7 +53,7 @@ const offsetAfterMatch = (pattern: RegExp, text: string, at: number): number => 
  * Decodes the value that starts at the offset `from` of an environment file: its quoted pieces, joined, and
  * then the rest of the line. Returns it with the offset of its end.
  */
-const valueAt = (text: string, from: number): { readonly text: string; readonly end: number } => {
+const parseValueAt = (text: string, from: number): { readonly text: string; readonly end: number } => {
   const pieces: string[] = []
   let at = offsetAfterMatch(SPACE, text, from)
   while (text[at] === '"' || text[at] === "'") {

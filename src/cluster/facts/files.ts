@@ -31,7 +31,7 @@ export interface FileFact {
 }
 
 /** A file with its path. */
-export interface PlacedFile extends FileFact {
+export interface FileAtPath extends FileFact {
   readonly path: string
   /**
    * Why an adopted file cannot be replaced. `content`: a certificate file holds a key, or a key file none.

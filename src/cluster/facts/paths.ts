@@ -1,8 +1,8 @@
-/** The terms for setting up a member in the layout that another tool gave to the others. */
+/** The path facts that are needed to set up a new member in an adopted layout. */
 import type { AdoptedFile, Layout } from '../desired.js'
-import { unitPath } from '../places.js'
+import { unitPath } from '../paths.js'
 
-export interface PathQuestion {
+export interface PathQuery {
   /** The content to read: none, etcd's version, only certificates, or a whole text that may hold secrets. */
   readonly kind: 'entry' | 'program' | 'certificate' | 'text'
   readonly path: string

@@ -1,7 +1,7 @@
-/** The clients of a cluster, as the names of their keys show them. */
+/** Identifies the clients of a cluster from the names of its keys. */
 import { type Bytes, lossCounter, showKey } from './keys.js'
 
-/** What keys show of clients. All names are safe to show. */
+/** The clients that the keys reveal. All names are safe to print. */
 export interface Clients {
   readonly hasKubernetes: boolean
   readonly hasApisix: boolean
@@ -15,14 +15,14 @@ export interface Clients {
   readonly unread?: string
 }
 
-/** The API server notes its compactions outside its prefix. */
+/** The API server records its compactions in a key outside its prefix. */
 const KUBERNETES = /^\/registry\/|^compact_rev_key$/
 const APISIX = /^\/apisix\//
-const OURS = /^etcd-deploy\//
+const ETCD_DEPLOY = /^etcd-deploy\//
 /** The keys of Patroni below NAMESPACE/SCOPE (patroni/dcs/__init__.py, AbstractDCS). */
 const PATRONI =
   /^(.{1,200}?)\/(?:(initialize|config|leader|failover|history|status|sync|failsafe|optime\/leader)|members\/[^/]+)$/s
-const MAX_FOLDERS = 10_000
+const MAX_PATRONI_SCOPES = 10_000
 
 /**
  * Returns a collector that tells from key names which programs use a cluster (Kubernetes, APISIX, Patroni,
@@ -31,30 +31,30 @@ const MAX_FOLDERS = 10_000
  */
 export const clientCounter = () => {
   const found = { hasKubernetes: false, hasApisix: false, hasOthers: false }
-  const namesByFolder = new Map<Bytes, Set<string>>()
+  const namesByScope = new Map<Bytes, Set<string>>()
   const leased = lossCounter()
-  const addToFolder = (key: Bytes): boolean => {
-    const [, folder, name = 'members'] = PATRONI.exec(key) ?? []
-    if (!folder || (namesByFolder.size >= MAX_FOLDERS && !namesByFolder.has(folder))) return false
-    namesByFolder.set(folder, (namesByFolder.get(folder) ?? new Set<string>()).add(name))
+  const addPatroniKey = (key: Bytes): boolean => {
+    const [, scope, name = 'members'] = PATRONI.exec(key) ?? []
+    if (!scope || (namesByScope.size >= MAX_PATRONI_SCOPES && !namesByScope.has(scope))) return false
+    namesByScope.set(scope, (namesByScope.get(scope) ?? new Set<string>()).add(name))
     return true
   }
   return {
     /** `isLeased` is for keys of the snapshot, each of which is counted once. */
     add: (key: Bytes, isLeased = false): void => {
-      if (OURS.test(key)) return
+      if (ETCD_DEPLOY.test(key)) return
       if (isLeased) leased.add(key, 'back')
       if (KUBERNETES.test(key)) found.hasKubernetes = true
       else if (APISIX.test(key)) found.hasApisix = true
-      else if (!addToFolder(key)) found.hasOthers = true
+      else if (!addPatroniKey(key)) found.hasOthers = true
     },
     result: (): Clients => {
       // Many programs have keys named `config` or `leader`, so these keys alone do not identify Patroni.
-      const scopes = [...namesByFolder].filter(([, names]) => names.has('initialize') && names.size > 1)
+      const scopes = [...namesByScope].filter(([, names]) => names.has('initialize') && names.size > 1)
       return {
         ...found,
-        hasOthers: found.hasOthers || scopes.length < namesByFolder.size,
-        patroni: scopes.map(([folder]) => showKey(folder)).sort(),
+        hasOthers: found.hasOthers || scopes.length < namesByScope.size,
+        patroni: scopes.map(([scope]) => showKey(scope)).sort(),
         leased: leased.result('').prefixes.map(({ prefix, back }) => ({ prefix, keys: back })),
       }
     },

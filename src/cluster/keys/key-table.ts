@@ -1,6 +1,7 @@
 /**
- * Finds the newest revision of each key among revisions that come in any order, in bounded memory. It keeps
- * a hash of each key. If there are too many, it keeps every second, then every fourth, and so on.
+ * Finds the newest revision of each key among revisions that come in any order, in bounded memory. The table
+ * uses open addressing and stores a hash of each key. When it is full, it samples: it keeps every second key,
+ * then every fourth, and so on.
  */
 
 /** 34 bytes each, so 44 MB. */
@@ -9,7 +10,7 @@ const MAX_LOAD = 0.85
 
 export interface KeyRevision {
   readonly revision: number
-  /** Of name and value. */
+  /** The size of the key and its value. */
   readonly bytes: number
   readonly isDeletion: boolean
   /** A hash of the lease's ID, of at most 32 bits; 0 for none. */
@@ -46,17 +47,17 @@ export const keyTable = (keys: number) => {
   const [revisions, live, leases] = [new Uint32Array(slots), new Uint32Array(slots), new Uint32Array(slots)]
   const [allBytes, nodes] = [new Float32Array(slots), new Uint16Array(slots)]
   const columns = [hashes, newest, revisions, live, leases, allBytes, nodes]
-  let [used, oneIn] = [0, 1]
+  let [used, sampleRate] = [0, 1]
 
-  const isKept = (hash: number): boolean => Math.floor(hash / 2 ** 32) % oneIn === 0
+  const isKept = (hash: number): boolean => Math.floor(hash / 2 ** 32) % sampleRate === 0
   const slotOf = (hash: number): number => {
     let slot = (hash >>> 0) % slots
     while (hashes[slot] !== 0 && hashes[slot] !== hash) slot = (slot + 1) % slots
     return slot
   }
-  /** Drops every second key. It begins at a gap, so that each key that stays can move up to its place. */
+  /** Drops every second key. Starts at an empty slot, so that each kept key can move toward its own slot. */
   const thinOut = (): void => {
-    oneIn *= 2
+    sampleRate *= 2
     const gap = hashes.indexOf(0)
     for (let step = 1; step < slots; step++) {
       const from = (gap + step) % slots
@@ -91,7 +92,7 @@ export const keyTable = (keys: number) => {
       if (row.revision >= newest[slot]!) {
         newest[slot] = row.revision
         live[slot] = row.isDeletion ? 0 : row.bytes
-        // Memory that is never written is never taken, and most keys have no lease.
+        // Zeroed memory is allocated only when it is written, and most keys have no lease.
         if (leases[slot] !== row.lease) leases[slot] = row.lease
         nodes[slot] = row.node
       }
@@ -107,7 +108,7 @@ export const keyTable = (keys: number) => {
       for (const lease of leases) if (lease !== 0) leased[next++] = lease
       return leased.sort().reduce((sum, lease, at) => sum + Number(lease !== leased[at - 1]), 0)
     },
-    /** 1 as long as every key is kept. */
-    oneIn: (): number => oneIn,
+    /** One in this many keys is kept. */
+    oneIn: (): number => sampleRate,
   }
 }

@@ -9,7 +9,7 @@ export interface SnapshotContents {
   /** "0" if it was never compacted. */
   readonly compactRevision: string
   readonly keys: number
-  /** HashKV in decimal: at `revision`, or at the raised one. Empty if an older release has moved on. */
+  /** HashKV in decimal, at `revision` or the bumped revision. Empty if an older release is past it. */
   readonly hash: string
   readonly sizeBytes: number
   readonly sizeInUseBytes: number
@@ -111,7 +111,7 @@ const MAX_SHOWN_PREFIXES = 20
  * Returns at most the first two directories of a key: `/registry/secrets`. The result is empty if the key is
  * in no directory.
  */
-const folderOfKey = (key: Bytes): Bytes =>
+const keyDirectory = (key: Bytes): Bytes =>
   key
     .slice(0, MAX_SHOWN_BYTES)
     .split('/', key.startsWith('/') ? 4 : 3)
@@ -129,18 +129,18 @@ const sumLossCounts = (rows: readonly LossCounts[]): LossCounts => {
  * many prefixes there are.
  */
 export const lossCounter = () => {
-  const byFolder = new Map<Bytes, Record<keyof LossCounts, number>>()
+  const byDirectory = new Map<Bytes, Record<keyof LossCounts, number>>()
   return {
     add: (key: Bytes, kind: keyof LossCounts): void => {
-      const own = folderOfKey(key)
-      const folder = byFolder.has(own) || byFolder.size < MAX_COUNTED_PREFIXES ? own : ''
-      const counts = byFolder.get(folder) ?? { gone: 0, older: 0, back: 0 }
+      const keyDir = keyDirectory(key)
+      const directory = byDirectory.has(keyDir) || byDirectory.size < MAX_COUNTED_PREFIXES ? keyDir : ''
+      const counts = byDirectory.get(directory) ?? { gone: 0, older: 0, back: 0 }
       counts[kind]++
-      byFolder.set(folder, counts)
+      byDirectory.set(directory, counts)
     },
     result: (liveRevision: string): Loss => {
       const size = ({ gone, older, back }: LossCounts): number => gone + older + back
-      const rows = [...byFolder].map(([folder, counts]) => ({ prefix: showKey(folder), ...counts }))
+      const rows = [...byDirectory].map(([directory, counts]) => ({ prefix: showKey(directory), ...counts }))
       const named = rows.filter(({ prefix }) => prefix !== '').sort((a, b) => size(b) - size(a))
       const shown = named.slice(0, MAX_SHOWN_PREFIXES - 1)
       const rest = rows.filter((row) => !shown.includes(row))
@@ -174,9 +174,9 @@ export interface KeySample {
 }
 
 /**
- * The state of a snapshot's key in the cluster. Two states are for keys that only a lease keeps from being
- * written. `leased`: it has one, here or there, and that was not allowed. `expired`: its lease has ended, so
- * etcd would have deleted it anyway.
+ * The state of a snapshot's key in the cluster. Two states are for keys that are not written because of a
+ * lease. `leased`: the key has a lease in the snapshot or the cluster, and `restore-leases` is not `keep`.
+ * `expired`: its lease has ended, so etcd would have deleted it anyway.
  */
 export type KeyState = 'same' | 'missing' | 'different' | 'leased' | 'expired'
 

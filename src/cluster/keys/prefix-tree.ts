@@ -1,28 +1,28 @@
-/** Bytes by prefix, in bounded memory. Keys are in latin1: one character for each byte. */
+/** Sums database bytes by key prefix, in bounded memory. Keys are in latin1: one character for each byte. */
 
-/** The figures of the keys that have one prefix, and no longer one that is known. */
+/** The totals of the keys for which this is the longest known prefix. */
 export interface PrefixNode {
   readonly id: number
   readonly prefix: string
   readonly children: Map<string, PrefixNode>
-  /** Of all revisions. */
+  /** The size of all revisions. */
   bytes: number
   revisions: number
   /** Set when all revisions are counted. */
   liveBytes: number
   keys: number
-  /** True if keys were counted here that have a longer prefix, for which there was no room then. */
+  /** True if keys with a longer prefix were counted here, because the tree had no room for that prefix. */
   isCrowded: boolean
 }
 
 const MAX_DEPTH = 6
 const MAX_PREFIX_LENGTH = 120
 /** Up to this many prefixes, each is counted from its first key on. */
-const FREE_NODES = 10_000
+const EXACT_NODES = 10_000
 /** An ID has 16 bits. */
 const MAX_NODES = 60_000
-/** Later prefixes get in by chance, in proportion to their bytes: about this many in a whole database. */
-const LOTS = 4000
+/** Later prefixes are sampled in proportion to their bytes: about this many in a whole database. */
+const SAMPLED_NODES = 4000
 
 const KUBERNETES = '/registry/'
 
@@ -45,15 +45,15 @@ export const prefixLengths = (key: string): readonly number[] => {
 /** Returns an empty tree for a database of about `dbSize` bytes. */
 export const prefixTree = (dbSize: number) => {
   const nodes: PrefixNode[] = []
-  const grow = (prefix: string): PrefixNode => {
+  const addNode = (prefix: string): PrefixNode => {
     const counts = { bytes: 0, revisions: 0, liveBytes: 0, keys: 0 }
     nodes.push({ id: nodes.length, prefix, children: new Map(), ...counts, isCrowded: false })
     return nodes.at(-1)!
   }
-  const root = grow('')
-  /** Counts a revision, and returns its node. `lot` is a number from 0 to 1 that looks random. */
-  const add = (key: string, bytes: number, lot: number): PrefixNode => {
-    const mayGrow = nodes.length < (lot * dbSize < bytes * LOTS ? MAX_NODES : FREE_NODES)
+  const root = addNode('')
+  /** Counts a revision, and returns its node. `random` is a pseudo-random number from 0 to 1. */
+  const add = (key: string, bytes: number, random: number): PrefixNode => {
+    const mayGrow = nodes.length < (random * dbSize < bytes * SAMPLED_NODES ? MAX_NODES : EXACT_NODES)
     let node = root
     for (const length of prefixLengths(key)) {
       const prefix = key.slice(0, length)
@@ -64,7 +64,7 @@ export const prefixTree = (dbSize: number) => {
       }
       if (child === undefined) {
         // A slice would keep the whole key in memory.
-        child = grow(Buffer.from(prefix, 'latin1').toString('latin1'))
+        child = addNode(Buffer.from(prefix, 'latin1').toString('latin1'))
         node.children.set(child.prefix, child)
       }
       node = child
@@ -91,15 +91,15 @@ const largestFirst = (a: PrefixRow, b: PrefixRow): number =>
   b.bytes - a.bytes || (a.prefix < b.prefix ? -1 : 1)
 
 /**
- * Chooses the most informative prefixes, the largest first. Each key counts once, for the longest of them
- * that it has. A large prefix is divided if it is only a directory of other prefixes, and one of those stands
- * out. `isEstimate` means that a prefix may lack keys that came before there was room for it.
+ * Chooses the most informative prefixes, the largest first. Each key is counted once, for its longest chosen
+ * prefix. A large prefix is split if it has few bytes of its own and one of its children stands out.
+ * `isEstimate` means that a prefix may lack keys that were counted before the tree had room for it.
  */
 export const choosePrefixes = (
   nodes: readonly PrefixNode[],
 ): { readonly rows: readonly PrefixRow[]; readonly isEstimate: boolean } => {
   const totals: PrefixRow[] = []
-  // A child is younger than its parent.
+  // A child is created after its parent, so reverse order visits children first.
   for (const node of nodes.toReversed())
     totals[node.id] = sumOfRows(node.prefix, [
       node,
@@ -122,12 +122,12 @@ export const choosePrefixes = (
     .filter(({ bytes }) => bytes > 0)
     .sort(largestFirst)
   const kept = all.slice(0, MAX_ROWS).map(({ prefix }) => prefix)
-  const homes = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length)
-  const homeOfRow = all.map(({ prefix }) => homes.find((home) => prefix.startsWith(home)))
-  const rows = homes.map((home) =>
+  const longestFirst = [...new Set([...kept, ''])].sort((a, b) => b.length - a.length)
+  const ownerOfRow = all.map(({ prefix }) => longestFirst.find((owner) => prefix.startsWith(owner)))
+  const rows = longestFirst.map((owner) =>
     sumOfRows(
-      home,
-      all.filter((_, at) => homeOfRow[at] === home),
+      owner,
+      all.filter((_, at) => ownerOfRow[at] === owner),
     ),
   )
   return { rows: rows.filter(({ bytes }) => bytes > 0).sort(largestFirst), isEstimate }

@@ -1,4 +1,4 @@
-/** What a line of `restore-keys` means if it can be read in several ways. The snapshot's keys decide. */
+/** Resolves the lines of `restore-keys` that can be parsed in several ways, by the keys in the snapshot. */
 
 /** One way to read a line. */
 export interface LineReading {
@@ -11,14 +11,14 @@ export interface LineReading {
 }
 
 /** A line that may be a prefix as it stands, or have a dash, quotes, a comment or several prefixes. */
-export interface UnclearLine {
+export interface AmbiguousLine {
   readonly line: string
   /** The other readings. Each leaves out more of the line than the one before. */
   readonly readings: readonly LineReading[]
 }
 
-/** A line whose meaning only the user knows. */
-export interface OpenQuestion {
+/** An ambiguous line that the user must rewrite. */
+export interface UnresolvedLine {
   readonly line: string
   /** True if both readings match keys. Otherwise `narrow` matches none. */
   readonly bothMatch: boolean
@@ -29,10 +29,10 @@ export interface OpenQuestion {
 type HasKeys = (prefix: string) => boolean
 
 /**
- * Returns every key prefix that the ambiguous lines of `restore-keys` may mean, each once. `settlePrefixes`
- * needs to know which of them have keys.
+ * Returns every key prefix that the ambiguous lines may mean, each once. `resolvePrefixes` needs to know
+ * which of them have keys.
  */
-export const prefixesInQuestion = (lines: readonly UnclearLine[]): readonly string[] => [
+export const candidatePrefixes = (lines: readonly AmbiguousLine[]): readonly string[] => [
   ...new Set(lines.flatMap(({ line, readings }) => [line, ...readings.flatMap(({ prefixes }) => prefixes)])),
 ]
 
@@ -42,13 +42,13 @@ export const prefixesInQuestion = (lines: readonly UnclearLine[]): readonly stri
  * two readings have keys, or if only a wider, doubtful one does.
  */
 const resolveAmbiguousLine = (
-  { line, readings }: UnclearLine,
+  { line, readings }: AmbiguousLine,
   hasKeys: HasKeys,
-): LineReading | OpenQuestion => {
+): LineReading | UnresolvedLine => {
   const all: readonly LineReading[] = [{ prefixes: [line], fit: 'plain' }, ...readings]
   const [first, ...others] = all.filter(({ prefixes }) => prefixes.every(hasKeys))
   if (first !== undefined && first.fit !== 'unlikely') {
-    // The beginning of a prefix matches whenever the prefix does, so its keys say nothing.
+    // A shorter form of a prefix matches whenever the prefix does, so its keys are no evidence.
     const rival = others.find(({ prefixes }) => prefixes.some((one) => !first.prefixes[0]!.startsWith(one)))
     return rival ? { line, bothMatch: true, narrow: first.prefixes, wide: rival.prefixes } : first
   }
@@ -62,18 +62,18 @@ const resolveAmbiguousLine = (
  * which of its readings have keys in the snapshot; if that fails, it is left out and returned as a question
  * for the user.
  */
-export const settlePrefixes = (
+export const resolvePrefixes = (
   keys: readonly string[],
-  unclear: readonly UnclearLine[],
+  unclear: readonly AmbiguousLine[],
   hasKeys: HasKeys,
-): { readonly prefixes: readonly string[]; readonly questions: readonly OpenQuestion[] } => {
+): { readonly prefixes: readonly string[]; readonly questions: readonly UnresolvedLine[] } => {
   const lines = new Set(unclear.map(({ line }) => line))
-  const settled = unclear.map((line) => resolveAmbiguousLine(line, hasKeys))
+  const resolved = unclear.map((line) => resolveAmbiguousLine(line, hasKeys))
   return {
     prefixes: [
       ...keys.filter((key) => !lines.has(key)),
-      ...settled.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
+      ...resolved.flatMap((one) => ('prefixes' in one ? one.prefixes : [])),
     ],
-    questions: settled.filter((one) => 'line' in one),
+    questions: resolved.filter((one) => 'line' in one),
   }
 }

@@ -41,7 +41,7 @@ export interface MemberEvidence extends Pick<MemberHistory, 'member' | 'version'
 }
 
 /** How the audit entries that later runs read begin. Hosts have stored these texts, so they must not change. */
-export const ROLLED_ENTRY = 'rolled, serves'
+export const ROLLOUT_ENTRY = 'rolled, serves'
 export const RESTARTED_ENTRY = 'restarted, and healthy again'
 export const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,'
 export const JOINED_ENTRY = 'joined the cluster'
@@ -58,7 +58,7 @@ export const SETTINGS_ENDED_ENTRY = 'staged settings ended'
 
 /** The entries that a run writes after it has stopped a member. They tell its work from an outage. */
 export const ENTRIES_AFTER_STOP = [
-  ROLLED_ENTRY,
+  ROLLOUT_ENTRY,
   RESTARTED_ENTRY,
   BOOTSTRAPPED_ENTRY,
   JOINED_ENTRY,
@@ -71,10 +71,10 @@ export const ENTRIES_AFTER_STOP = [
 ]
 
 /** What a restart by a deploy changes. A repair changes none of these. */
-export type RolledChange = 'version' | 'settings' | 'staged-settings'
+export type RolloutChange = 'version' | 'settings' | 'staged-settings'
 
-export const rolledEntry = (version: string, changes: readonly RolledChange[] | undefined): string =>
-  `${ROLLED_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`
+export const rolloutEntry = (version: string, changes: readonly RolloutChange[] | undefined): string =>
+  `${ROLLOUT_ENTRY} ${version}${changes === undefined ? '' : ` changes=${changes.join() || 'none'}`}`
 
 /** The restart operation is the only way to accept a crash, and needs no login to the host. */
 export const ACCEPT_CRASH: AdvisedRun = { ...runOf('restart'), isFirst: true }

@@ -1,15 +1,16 @@
 /** A phase of one member's change, listed in the usual order, or a phase of the whole cluster. */
-export type RollPhase =
-  /** A change that an earlier run left unconfirmed is confirmed or reverted. */
+export type RolloutPhase =
+  /** A change that an earlier run left unconfirmed is confirmed or rolled back. */
   | 'earlier run'
   /** The rest of the cluster must be healthy before the member may be stopped. */
   | 'gate'
   | 'before-member'
+  /** Leadership is transferred, the rollback timer is started, and the new files are switched in. */
   | 'hand over'
   | 'arm'
   | 'swap'
   | 'restart'
-  /** The member's host is rebooted, until it is back and has got as far as etcd. */
+  /** The member's host is rebooted. The phase lasts until the boot has reached etcd. */
   | 'reboot'
   /** The member rewrites its database, and does not respond during that. */
   | 'defragment'
@@ -46,7 +47,7 @@ export type RollPhase =
 export interface PhaseSpan {
   /** The member's name; empty for the whole cluster. */
   readonly member: string
-  readonly phase: RollPhase
+  readonly phase: RolloutPhase
   readonly from: number
   readonly to: number
   /** True if the phase succeeded. */
@@ -65,7 +66,7 @@ export interface PhaseVerdict {
 }
 
 /** The progress of a roll. */
-export interface RollProgress {
+export interface RolloutProgress {
   /** Members that were changed and confirmed, in order. */
   readonly rolled: readonly string[]
   readonly reverted: string | undefined
@@ -74,7 +75,7 @@ export interface RollProgress {
 }
 
 /** A member as the last observation of a rolling restart showed it. */
-export interface MemberSeen {
+export interface MemberObserved {
   readonly member: string
   /** X.Y.Z that it serves; empty if it did not answer. */
   readonly version: string

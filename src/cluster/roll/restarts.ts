@@ -1,14 +1,14 @@
-/** The vocabulary of `restart` and `reboot`. */
+/** Types for the operations `restart` and `reboot`. */
 
 /** The request of the operation `reboot`. */
-export interface RebootAsked {
+export interface RebootRequest {
   readonly when: 'needed' | 'always'
   /** The time in which a host must be back, milliseconds. */
   readonly timeoutMs: number
 }
 
 /** What an unfinished run of the same operation has noted on a host. */
-export interface TurnNote {
+export interface RestartMarker {
   /** By the host's clock. */
   readonly ageMs: number
   /** True if the member was restarted, or its host rebooted, since the turn began. */
@@ -18,7 +18,7 @@ export interface TurnNote {
 }
 
 /** A path of a member that a reboot would lose, or bring back only with a person's help. */
-export interface FleetingPath {
+export interface NonPersistentPath {
   /**
    * `unlisted`: nothing mounts it. `other-device`: fstab names another device than the mounted one.
    * `unknown`: its mount could not be found.
@@ -42,7 +42,7 @@ export interface BootFacts {
   /** The kernel makes a new one at each boot. */
   readonly bootId: string
   readonly isShuttingDown: boolean
-  readonly note?: TurnNote
+  readonly note?: RestartMarker
   /** The services that ran before the noted reboot and do not run now, however old the note is. */
   readonly stillDown?: readonly { readonly unit: string; readonly state: string }[]
   /** The paths that etcd needs to start, and that do not exist. */
@@ -53,7 +53,8 @@ export interface BootFacts {
   readonly isWritingDatabase?: true
   /** Whether the host asks for a reboot, and why. From here on, only `reboot` has facts. */
   readonly need?: { readonly answer: 'yes' | 'no' | 'unknown'; readonly reason: string }
-  readonly fleeting: readonly FleetingPath[]
+  // The paths that would not survive a reboot.
+  readonly fleeting: readonly NonPersistentPath[]
   readonly services: readonly RunningService[]
   /** The addresses of the SSH connection, as the host sees them; absent if they are unknown. */
   readonly route?: { readonly from: string; readonly to: string }
@@ -63,7 +64,7 @@ export interface BootFacts {
 
 /** A member's health before its restart, which it must have again afterwards. */
 export interface HealthBaseline {
-  /** The errors that existed, as `KIND MEMBER`. A kind alone stands for a rule that could not apply. */
+  /** The errors that existed, as `KIND MEMBER`. A kind alone is a rule that could not be evaluated. */
   readonly excused: readonly string[]
   /** The `HOST:PORT` at which another host reached it, then its listeners. Empty if no host reached it. */
   readonly openAt: readonly string[]

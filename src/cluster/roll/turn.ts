@@ -1,14 +1,14 @@
 /** A member's turn lasts from `before-member` until its soak is over and `after-member` has succeeded. */
 
-export const TURN_ACTS = ['roll', 'restart', 'reboot', 'defragment', 'join', 'remove', 'move'] as const
+export const TURN_ACTIONS = ['roll', 'restart', 'reboot', 'defragment', 'join', 'remove', 'move'] as const
 
 /** The change that a turn makes to its member. */
-export type TurnAct = (typeof TURN_ACTS)[number]
+export type TurnAction = (typeof TURN_ACTIONS)[number]
 
 /** A turn that has begun and has not ended, as the marker file on a host records it. */
 export interface UnfinishedTurn {
   readonly member: string
-  readonly act: TurnAct
+  readonly act: TurnAction
   /** True until the member has stayed healthy for the soak time. */
   readonly needsSoak: boolean
   /** True if a run with `after-member` began the turn. */

@@ -1,7 +1,7 @@
 import { shell } from '../../advised-command.js'
 import type { NextStep } from '../../failure.js'
 
-/** The result of a question to etcd: its answer, or the reason why there is none. */
+/** The result of a query to etcd: its response, or the reason why there is none. */
 export type Answer<T> =
   | { readonly ok: true; readonly value: T }
   | { readonly ok: false; readonly reason: string }
@@ -23,7 +23,7 @@ export interface HealthEntry {
   readonly cause: string
   /** The step before the read that failed, if known. Older releases of etcdctl do not always log it. */
   readonly failedAt?: 'connection' | 'login' | undefined
-  /** True if only other hosts could ask, because the member's own host could not run the check. */
+  /** True if only other hosts could query it, because the member's own host could not run the check. */
   readonly isHostUnreachable?: true
 }
 
@@ -61,7 +61,7 @@ export interface StatusEntry {
   readonly storageVersion: string
   /** The target (X.Y.Z) of an enabled downgrade; absent if there is none, and before 3.6. */
   readonly downgradeTo?: string
-  /** etcd's own complaints: no leader, alarms. */
+  /** The errors that etcd reports: no leader, alarms. */
   readonly errors: readonly string[]
 }
 
@@ -145,7 +145,7 @@ export interface Expectations {
 
 /** A call that etcd's own authentication refused. */
 export interface AuthenticationRefusal {
-  /** etcd's words: "permission denied". */
+  /** etcd's error message, such as "permission denied". */
   readonly said: string
   /**
    * The cause:
@@ -187,7 +187,7 @@ export const authenticationRefusal = (text: string): AuthenticationRefusal | und
 }
 
 /** The start of a message about a cluster that refuses the action's login, and may well be healthy. */
-export const CANNOT_BE_JUDGED =
+export const CANNOT_BE_CHECKED =
   'the cluster cannot be checked, because its authentication rejects this action'
 
 /**

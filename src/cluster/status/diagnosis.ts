@@ -1,4 +1,4 @@
-/** What `diagnose` has measured, and what it makes of that. Sizes are bytes, and times milliseconds. */
+/** The measurements and findings of `diagnose`. Sizes are bytes, and times milliseconds. */
 
 /** The keys with one prefix. Bytes are those of names and values, without the database's own. */
 export interface PrefixUsage {
@@ -133,8 +133,8 @@ export interface Examination {
   readonly unchecked: readonly string[]
 }
 
-/** What the commands in advice call the cluster. */
-export interface Naming {
+/** How the commands in advice refer to the cluster. */
+export interface ClusterNaming {
   /** Its name in etcd-clusters.yml, if it has one. */
   readonly clusterName?: string | undefined
 }
@@ -175,5 +175,5 @@ export const SLOW_MS = {
 export const roundTripLimitMs = ({ electionMs }: Pick<MemberExamined, 'electionMs'>): number =>
   electionMs / 10
 
-/** The samples from which a p99 is more than the slowest of them. */
+/** The number of samples from which a p99 differs from the slowest sample. */
 export const SAMPLES_FOR_P99 = 100

@@ -85,17 +85,18 @@ export const describeDivergence = ({ sides }: Divergence): string =>
  * conclusive: etcd reads revision and index one after the other while writes continue
  * (server/etcdserver/api/v3rpc/maintenance.go, Status), and members are asked at slightly different times.
  */
-export const suggestsDivergence = (round: Round): boolean => divergenceIn([round, round]) !== undefined
+export const suggestsDivergence = (round: Round): boolean => findDivergence([round, round]) !== undefined
 
 /**
  * Returns the groups of members whose data certainly differs, or undefined. Each round has one status per
- * member, and writes may continue meanwhile. Two signs are conclusive. One is an older revision after as many
- * applied entries: the revision never falls as the index grows. The other is an applied entry that the
- * leader, asked later in the same term, has not committed (raft, leader completeness). Every member must have
- * served a linearizable read before the first round: while a member replays its log after a start, its index
- * is behind its data.
+ * member, and writes may continue meanwhile. Two signs are conclusive:
+ * - An older revision after as many applied entries, because the revision never falls as the index grows.
+ * - An applied entry that the leader has not committed later in the same term (raft, leader completeness).
+ *
+ * Every member must have served a linearizable read before the first round: while a member replays its log
+ * after a start, its index is behind its data.
  */
-export const divergenceIn = (rounds: readonly Round[]): Divergence | undefined =>
+export const findDivergence = (rounds: readonly Round[]): Divergence | undefined =>
   divergenceByRevision(rounds) ?? divergenceByLog(rounds)
 
 /**
@@ -189,7 +190,7 @@ const joinNames = (names: readonly string[]): string =>
  * HashKV holds the backend's read lock, for which each write waits (server/storage/mvcc/kvstore.go hashByRev,
  * server/storage/backend/batch_tx.go Unlock).
  */
-export const HASHED_BYTES = 128 * 1024 * 1024
+export const FAST_HASH_BYTES = 128 * 1024 * 1024
 
 type Sizes = Partial<Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>>
 
@@ -197,19 +198,19 @@ type Sizes = Partial<Pick<StatusEntry, 'dbSize' | 'dbSizeInUse'>>
 export type HashPace = 'together' | 'one by one'
 
 export const hashPaceFor = (statuses: readonly Sizes[]): HashPace =>
-  statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= HASHED_BYTES)
+  statuses.every(({ dbSize = 0, dbSizeInUse }) => (dbSizeInUse || dbSize) <= FAST_HASH_BYTES)
     ? 'together'
     : 'one by one'
 
 /** The answers are in the order of `members`, whatever the pace. */
-export const askAtHashPace = async <M, A>(
+export const queryAtHashPace = async <M, A>(
   members: readonly M[],
   pace: HashPace,
-  ask: (members: readonly M[]) => Promise<readonly A[]>,
+  query: (members: readonly M[]) => Promise<readonly A[]>,
 ): Promise<readonly A[]> => {
-  if (pace === 'together') return ask(members)
+  if (pace === 'together') return query(members)
   const answers: A[] = []
-  for (const member of members) answers.push(...(await ask([member])))
+  for (const member of members) answers.push(...(await query([member])))
   return answers
 }
 
@@ -227,7 +228,7 @@ export interface MemberHash {
  * returns `same`, or `differ` with the divergence. Returns `unclear` if those agree but a compaction is in
  * progress; the caller must then ask again (etcd tests/robustness/client/kvhash.go).
  */
-export const judgeHashes = (
+export const evaluateHashes = (
   hashes: readonly MemberHash[],
   revision: string,
 ): { readonly kind: 'same' | 'unclear' } | { readonly kind: 'differ'; readonly divergence: Divergence } => {

@@ -2,7 +2,7 @@
  * The missing links that a member's restart will repair: those it opens itself (`own`), or also those to it
  * (`all`), because it listens at another address until then.
  */
-export type MendsLinks = 'own' | 'all'
+export type LinksFixedByRestart = 'own' | 'all'
 
 /** A member's report of its connections to other members. */
 export interface PeerReport {

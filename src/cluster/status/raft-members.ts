@@ -36,16 +36,16 @@ export interface RaftMembersSeen {
  * while its member list stays right.
  *
  * - `yes`: they agree.
- * - `until-restart`: they agree, but the next restart brings old members back.
- * - `no`: raft works with old members now. As leader it ignores new ones, and two majorities are possible.
+ * - `until-restart`: they agree, but the next restart brings an outdated member list back.
+ * - `no`: raft uses an outdated list now. As leader it ignores new members, and two majorities are possible.
  * - `unknown`: the host gave no evidence.
  */
-export type WorksWithListed = 'yes' | 'until-restart' | 'no' | 'unknown'
+export type RaftAgreement = 'yes' | 'until-restart' | 'no' | 'unknown'
 
 export const judgeRaftAgreement = (
   seen: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
-): WorksWithListed => {
+): RaftAgreement => {
   if (seen === undefined) return 'unknown'
   if (seen.now !== undefined && !sameRaftMembers(seen.now, raftMembersOf(listed))) return 'no'
   const { snapshot } = seen
@@ -64,7 +64,7 @@ export const sameRaftMembers = (a: RaftMembers, b: RaftMembers): boolean =>
 const idSetKey = (ids: readonly string[]): string => [...ids].sort().join()
 
 /** A member whose raft configuration differs from the member list, now or after its next restart. */
-export interface AtOdds {
+export interface RaftMismatch {
   /** Name of the member. */
   readonly member: string
   readonly works: 'no' | 'until-restart'
@@ -80,7 +80,7 @@ export const findRaftMismatch = (
   member: string,
   seen: RaftMembersSeen | undefined,
   listed: readonly MemberListed[],
-): AtOdds | undefined => {
+): RaftMismatch | undefined => {
   const works = judgeRaftAgreement(seen, listed)
   if (works === 'no')
     return {
@@ -92,10 +92,10 @@ export const findRaftMismatch = (
   return { member, works, says: 'would restart with an outdated member list (a bug in etcd 3.6)' }
 }
 
-export const OLD_MEMBERS_ADVICE =
+export const OUTDATED_LIST_ADVICE =
   'run deploy, which repairs it; until then, do not restart, add or remove any member'
 
-export const OLD_MEMBERS_STEP: NextStep = { next: OLD_MEMBERS_ADVICE, nextRun: runOf('deploy') }
+export const OUTDATED_LIST_STEP: NextStep = { next: OUTDATED_LIST_ADVICE, nextRun: runOf('deploy') }
 
 const describeRaftMismatch = (now: RaftMembers, listed: readonly MemberListed[]): string => {
   const joinNames = (rows: readonly MemberListed[]): string =>

@@ -1,4 +1,4 @@
-import { type Desired, valuesAskedFor } from '../../cluster/desired.js'
+import { type Desired, requestedFlagValues } from '../../cluster/desired.js'
 import { runningSettings } from '../settings/settings.js'
 
 /** The result of a finished etcdctl process, in the same shape as that of a command over SSH. */
@@ -179,7 +179,7 @@ export const requestTimeoutMs = (
   { etcd }: { readonly etcd: Pick<Desired['etcd'], 'args' | 'inherited'> },
   hosts: readonly Parameters<typeof runningSettings>[0][],
 ): number => {
-  const asked = valuesAskedFor(etcd, ELECTION_FLAG).map((value) => Number(value) || 0)
+  const asked = requestedFlagValues(etcd, ELECTION_FLAG).map((value) => Number(value) || 0)
   return 5000 + 2 * Math.max(DEFAULT_ELECTION_MS, ...asked, ...hosts.map(electionTimeoutMs))
 }
 

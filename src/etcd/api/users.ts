@@ -1,5 +1,5 @@
 /** etcdctl's words and replies for users, roles and authentication (etcdctl/ctlv3/command). */
-import { type Grant, type Permission, RIGHTS } from '../../cluster/auth/users.js'
+import { type Grant, type Permission, PERMISSION_TYPES } from '../../cluster/auth/users.js'
 import { ALL_KEYS, type Bytes, type KeyRange, prefixRange } from '../../cluster/keys/keys.js'
 import { asFields, asObjects, asString, asStrings, type Fields, parseExactJson } from './replies.js'
 
@@ -48,5 +48,5 @@ export const parseRoleNames = (stdout: string): readonly string[] =>
 export const parsePermissions = (stdout: string): readonly Permission[] =>
   asObjects(fieldsOfReply(stdout, 'role get')['perm']).map(({ permType, key, range_end: end }) => {
     const [from, to] = [key, end].map((coded) => Buffer.from(asString(coded), 'base64').toString('latin1'))
-    return { right: RIGHTS[Number(permType ?? 0)] ?? 'readwrite', from: from!, to: to! }
+    return { right: PERMISSION_TYPES[Number(permType ?? 0)] ?? 'readwrite', from: from!, to: to! }
   })

@@ -28,7 +28,7 @@ import {
 } from '../settings/config-keys.js'
 import { NOT_SHOWN, redactValue } from '../settings/hidden.js'
 import type { Setting } from '../settings/settings.js'
-import { certificateNameFindings, keepsAddresses, tlsEdits } from '../settings/tls.js'
+import { clientCertAuthFindings, keepsAddresses, tlsEdits } from '../settings/tls.js'
 import {
   CONFIG_COPY,
   DROP_IN,
@@ -387,7 +387,7 @@ export const planDropIn = (start: ForeignStart, spec: DropInSpec): DropInPlan =>
           names.filter((name) => !isForTls(name)),
           theirs,
         ),
-        ...certificateNameFindings(spec.args ?? [], now.known, next.known),
+        ...clientCertAuthFindings(spec.args ?? [], now.known, next.known),
         ...rejectedSettingFindings(
           { version: spec.version, settings: next },
           { version: spec.runs, settings: start.argv && now },

@@ -10,7 +10,7 @@ import {
   type ForeignStart,
   unquoteUnitWord,
 } from '../unit/foreign-start.js'
-import { quoteArgument, quoteProgram, quoteWord } from '../unit/parse-unit.js'
+import { quoteArgument, quoteBinaryPath, quoteWord } from '../unit/parse-unit.js'
 
 /** The requests that a drop-in records. One that is left out stays as the drop-in has it. */
 export interface DropInRequests {
@@ -106,7 +106,7 @@ export const renderDropIn = (
     flagsToOverride(before.find(({ name }) => name === flag.name)?.value, flag),
   )
   const words = [
-    line.lead + (requests.program === undefined ? line.program : quoteProgram(requests.program)),
+    line.lead + (requests.program === undefined ? line.program : quoteBinaryPath(requests.program)),
     ...kept.map(({ written }) => written),
     ...appended.map((flag) => quoteArgument(flagAsArgument(flag))),
   ]

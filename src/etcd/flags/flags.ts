@@ -1,14 +1,14 @@
-import { bindAddresses, hasAddressWords, localUrl, withAddress } from '../../cluster/addresses.js'
+import { bindAddresses, hasAddressOptions, localUrl, withAddress } from '../../cluster/addresses.js'
 import {
   type Desired,
   type EtcdFlag,
-  type Inherited,
+  type InheritedSettings,
   lastFlag,
   layoutOf,
-  valuesAskedFor,
+  requestedFlagValues,
 } from '../../cluster/desired.js'
 import { type Member, bareHost, isIpAddress } from '../../cluster/member.js'
-import { tlsFilePaths, walFolder } from '../../cluster/places.js'
+import { tlsFilePaths, walDirFlag } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { inFormOf } from '../releases/downgrade-flags.js'
 import { isDropped, translateFlag } from '../releases/upgrade-flags.js'
@@ -96,7 +96,7 @@ export const metricsPorts = ({
 export const inheritedBy = (
   { etcd, tls, release: { version } }: Desired,
   member: Member,
-): Inherited | undefined => {
+): InheritedSettings | undefined => {
   const inherited = etcd.inherited?.find((one) => one.member === member.name)
   if (inherited === undefined) return undefined
   const flags = new Map<string, string>()
@@ -118,7 +118,7 @@ export const inheritedBy = (
  * `url` in place of the placeholders. Undefined if it keeps none.
  */
 const inheritedUrls = (
-  inherited: Inherited | undefined,
+  inherited: InheritedSettings | undefined,
   flag: (typeof URL_FLAGS)[number],
   url: string,
 ): string | undefined => {
@@ -224,7 +224,7 @@ export const memberFlags = (
     { name: 'initial-cluster', value: members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',') },
     { name: 'initial-cluster-state', value: 'new' },
     { name: 'data-dir', value: layout.dataDir },
-    { name: 'wal-dir', value: walFolder(layout) },
+    { name: 'wal-dir', value: walDirFlag(layout) },
     ...tuning,
     { name: 'client-cert-auth', value: 'true' },
     { name: 'peer-client-cert-auth', value: 'true' },
@@ -247,8 +247,8 @@ const limitPeerPort = ({ etcd, layout, certificates }: Desired, args: Map<string
 }
 
 /** Returns a member's `--listen-peer-urls`. `listen=` and `peer=` replace those of another tool. */
-export const listenPeerUrls = (member: Member, inherited?: Inherited): string => {
-  if (hasAddressWords(member)) return urlsAt(member.peerUrl, bindAddresses(member).peer)
+export const listenPeerUrls = (member: Member, inherited?: InheritedSettings): string => {
+  if (hasAddressOptions(member)) return urlsAt(member.peerUrl, bindAddresses(member).peer)
   const url = listenUrl(member.peerUrl)
   return inheritedUrls(inherited, 'listen-peer-urls', url) ?? url
 }
@@ -257,7 +257,11 @@ const urlsAt = (url: string, addresses: readonly string[]): string =>
   addresses.map((address) => withAddress(url, address)).join(',')
 
 /** Returns a member's `--listen-client-urls`. A plan refuses a local HTTP listener that would clash. */
-const listenClientUrls = ({ etcd }: Desired, member: Member, inherited: Inherited | undefined): string => {
+const listenClientUrls = (
+  { etcd }: Desired,
+  member: Member,
+  inherited: InheritedSettings | undefined,
+): string => {
   const url = listenUrl(member.clientUrl)
   const urls = member.listen
     ? urlsAt(member.clientUrl, bindAddresses(member).client)
@@ -290,7 +294,7 @@ const splitUrl = (url: string): { hostname: string; port: string } => {
  * which is on by default.
  */
 export const gatewayIsOff = ({ etcd }: Pick<Desired, 'etcd'>): boolean =>
-  valuesAskedFor(etcd, 'enable-grpc-gateway').some(isGoFalse)
+  requestedFlagValues(etcd, 'enable-grpc-gateway').some(isGoFalse)
 
 /** Returns a member's quota in bytes once the inputs are applied; Infinity if unlimited. */
 export const databaseQuota = (

@@ -1,6 +1,6 @@
 import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net'
 import { shell } from '../../advised-command.js'
-import { assignmentsIn } from '../../cluster/facts/environment-file.js'
+import { parseEnvironmentFile } from '../../cluster/facts/environment-file.js'
 import type { EnvironmentFact, EnvironmentRow } from '../../cluster/facts/service.js'
 import { expandSpecifiers, type Specifiers, splitWords } from '../unit/parse-unit.js'
 import type { SettingsFormat, GivenSetting } from './config-file.js'
@@ -26,7 +26,7 @@ export const formatVariable = ({
 }): string => (value === undefined || isSecretVariable(name) ? name : `${name}=${value}`)
 
 /** The format of a unit's EnvironmentFile=. Variables of other programs are read too. */
-export const environmentFile: SettingsFormat<string> = { read: assignmentsIn, nameOf: variableForFlag }
+export const environmentFile: SettingsFormat<string> = { read: parseEnvironmentFile, nameOf: variableForFlag }
 
 /** An environment variable with its source: a line of a file, systemd itself or the running process. */
 export type Variable = GivenSetting

@@ -3,7 +3,7 @@
  * peer port and before it answers there (server/embed/etcd.go, StartEtcd). So members that start together
  * wait for each other, one request timeout for each peer. kubespray enables the check.
  */
-import { type Desired, valuesAskedFor } from '../../cluster/desired.js'
+import { type Desired, requestedFlagValues } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { unitSettings } from './settings.js'
 
@@ -21,7 +21,7 @@ export const runsInitialCorruptCheck = (
 ): boolean => {
   const valuesOf = (flag: string): readonly (string | undefined)[] => [
     ...hosts.map((host) => unitSettings(host)?.get(flag).value),
-    ...valuesAskedFor(etcd, flag),
+    ...requestedFlagValues(etcd, flag),
   ]
   return (
     valuesOf('experimental-initial-corrupt-check').some(isSetAndNotFalse) ||

@@ -1,12 +1,12 @@
 /** A member's settings as etcd resolves them from its flags, its variables and its config file. */
-import { localUrl, standInAddress } from '../../cluster/addresses.js'
+import { localUrl, substituteAddress } from '../../cluster/addresses.js'
 import type { EtcdFlag } from '../../cluster/desired.js'
 import { bareHost, isIpAddress, type Member, portOf } from '../../cluster/member.js'
 import type { ConfigText, HostObserved } from '../../cluster/observed-host.js'
-import { withoutEndingSlashes } from '../../cluster/places.js'
+import { withoutTrailingSlashes } from '../../cluster/paths.js'
 import { FLAG_CATALOGUE } from '../flags/catalogue.js'
 import { valueAfterRepeat } from '../flags/repeated.js'
-import { quoteArgument, quoteProgram, parseExecStart } from '../unit/parse-unit.js'
+import { quoteArgument, quoteBinaryPath, parseExecStart } from '../unit/parse-unit.js'
 import type { SettingsFormat } from './config-file.js'
 import { flagsInConfig } from './config-keys.js'
 import {
@@ -29,7 +29,7 @@ export interface Setting {
   readonly source: string
 }
 
-/** The settings of one start of etcd. They have functions, so they belong in no plan and no report. */
+/** The settings of one start of etcd. They include functions, so they must not go into a plan or a report. */
 export interface Settings {
   readonly program: string
   /** Every setting that is not left to its default. With a config file, only those in the file. */
@@ -43,7 +43,7 @@ export interface Settings {
   readonly get: (name: string) => Setting
   /** Returns the value of a setting; empty for a default and if it is unknown. */
   readonly value: (name: string) => string
-  /** Returns a value as a path without an ending slash; absolute if the working directory is known. */
+  /** Returns a value as a path without a trailing slash; absolute if the working directory is known. */
   readonly path: (name: string) => string
   /** Returns the URLs in settings that are lists of URLs. */
   readonly urls: (...names: readonly string[]) => readonly string[]
@@ -56,44 +56,44 @@ export interface Settings {
 }
 
 /** What etcd is started with. */
-export interface Sources {
+export interface SettingSources {
   readonly argv: readonly string[]
   /** The flags, if they are known better than from `argv`. */
   readonly flags?: readonly Setting[]
   readonly variables?: readonly Variable[]
   /** Returns the settings in the config file at a path, or undefined if it was not read. */
   readonly readConfig?: (path: string) => readonly EtcdFlag[] | undefined
-  /** Lets flags and variables stand in for a config file that was not read. */
+  /** Falls back to flags and variables if the config file was not read. */
   readonly ignoresUnreadConfig?: boolean
   /** The working directory, if it is known. */
   readonly folder?: string | undefined
 }
 
 /**
- * Resolves settings as etcd 3.4 to 3.7 do (server/etcdmain/config.go parse, pkg/flags/flag.go): flag,
- * non-empty variable, default. With a config file only that counts, unless it is unread and
- * `ignoresUnreadConfig` is set. etcd does not start with both a flag and its variable.
+ * Resolves settings in the order of etcd 3.4 to 3.7 (server/etcdmain/config.go parse, pkg/flags/flag.go):
+ * flag, non-empty variable, default. A config file replaces all flags and variables, unless it was not read
+ * and `ignoresUnreadConfig` is set. etcd does not start with both a flag and its variable.
  */
-export const resolveSettings = (sources: Sources): Settings => {
+export const resolveSettings = (sources: SettingSources): Settings => {
   const flags = mergeRepeated(sources.flags ?? flagSettings(sources.argv))
   const variables = (sources.variables ?? []).flatMap(variableSetting)
   const given = [...variables, ...flags]
-  const named = given.findLast(({ name, value }) => name === 'config-file' && value !== '')
-  if (named === undefined) return buildSettings(sources, given, undefined)
-  const { value: path = 'its config file' } = named
+  const configSetting = given.findLast(({ name, value }) => name === 'config-file' && value !== '')
+  if (configSetting === undefined) return buildSettings(sources, given, undefined)
+  const { value: path = 'its config file' } = configSetting
   const keys = sources
     .readConfig?.(path)
     ?.map((key): Setting => ({ ...key, from: 'config file', source: path }))
   return buildSettings(sources, keys ?? (sources.ignoresUnreadConfig ? given : []), {
-    path: pathFrom(sources.folder, path),
-    source: named.from === 'variable' ? `${path} (${named.source})` : path,
+    path: resolvePath(sources.folder, path),
+    source: configSetting.from === 'variable' ? `${path} (${configSetting.source})` : path,
     isRead: keys !== undefined,
   })
 }
 
 /** If a name occurs twice in `given`, the last one takes precedence. */
 const buildSettings = (
-  { argv, folder }: Sources,
+  { argv, folder }: SettingSources,
   given: readonly Setting[],
   configFile: Settings['configFile'],
 ): Settings => {
@@ -112,23 +112,23 @@ const buildSettings = (
     configFile,
     get: (name) => byName.get(name) ?? { name, ...unset },
     value,
-    path: (name) => pathFrom(folder, value(name)),
+    path: (name) => resolvePath(folder, value(name)),
     urls,
     ports: (name) =>
       urls(name).flatMap((url) => (/^https?:/.test(url) && URL.canParse(url) ? portOf(url) : [])),
-    dataDir: pathFrom(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
+    dataDir: resolvePath(folder, value('data-dir') || `${value('name') || 'default'}.etcd`),
     quota: quotaFor(value(QUOTA_FLAG)),
   }
 }
 
 /**
- * Resolves a relative path against `folder`, if that is known. An absolute result has no ending slash. `..`
- * stays, because it may follow a symbolic link.
+ * Resolves a relative path against `directory`, if that is known. An absolute result has no trailing slash.
+ * `..` is kept, because it may follow a symbolic link.
  */
-const pathFrom = (folder: string | undefined, path: string): string => {
-  if (path.startsWith('/')) return withoutEndingSlashes(path) || '/'
-  if (path === '' || folder === undefined) return path
-  const parts = `${folder}/${path}`.split('/').filter((part) => part !== '' && part !== '.')
+const resolvePath = (directory: string | undefined, path: string): string => {
+  if (path.startsWith('/')) return withoutTrailingSlashes(path) || '/'
+  if (path === '' || directory === undefined) return path
+  const parts = `${directory}/${path}`.split('/').filter((part) => part !== '' && part !== '.')
   return `/${parts.join('/')}`
 }
 
@@ -158,27 +158,27 @@ export const mergeRepeated = (flags: readonly Setting[]): readonly Setting[] => 
 
 /**
  * Returns the values of each flag in an argv, by its name with two dashes. Understands `--name=value`,
- * `--name value` and `--name`, which means `true`. Any other word after the binary gets a key that `isStray`
- * recognises.
+ * `--name value` and `--name`, which means `true`. A positional argument gets a key that `isPositional`
+ * recognizes.
  */
-export const flagsIn = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
+export const parseFlags = (argv: readonly string[]): ReadonlyMap<string, readonly string[]> => {
   const pairs: (readonly [string, string])[] = []
   for (let at = 1; at < argv.length; at++) {
-    const word = argv[at] ?? ''
-    const equals = word.indexOf('=')
+    const arg = argv[at] ?? ''
+    const equals = arg.indexOf('=')
     const next = argv[at + 1]
-    if (!word.startsWith('-')) pairs.push([strayWord(word), ''])
-    else if (equals > 0) pairs.push([normalizeDashes(word.slice(0, equals)), word.slice(equals + 1)])
+    if (!arg.startsWith('-')) pairs.push([positionalKey(arg), ''])
+    else if (equals > 0) pairs.push([normalizeDashes(arg.slice(0, equals)), arg.slice(equals + 1)])
     else if (next !== undefined && !/^-(?!\d)/.test(next)) {
-      pairs.push([normalizeDashes(word), next])
+      pairs.push([normalizeDashes(arg), next])
       at++
-    } else pairs.push([normalizeDashes(word), 'true'])
+    } else pairs.push([normalizeDashes(arg), 'true'])
   }
   return groupValues(pairs)
 }
 
 /** Go's flag package accepts one dash as well as two. */
-const normalizeDashes = (word: string): string => `--${word.replace(/^-+/, '')}`
+const normalizeDashes = (arg: string): string => `--${arg.replace(/^-+/, '')}`
 
 export const groupValues = (
   pairs: readonly (readonly [name: string, value: string])[],
@@ -192,13 +192,12 @@ export const groupValues = (
   return groups
 }
 
-/** The prefix that marks a word of a command line that is neither a flag nor a value. It may be a secret. */
-const STRAY = 'word '
+/** The key prefix for an argument that is neither a flag nor a value. Such an argument may be a secret. */
+const POSITIONAL = 'word '
 
-const strayWord = (word: string): string => `${STRAY}${word}`
+const positionalKey = (arg: string): string => `${POSITIONAL}${arg}`
 
-/** Checks whether a key from `flagsIn` stands for a word that is neither a flag nor a value. */
-export const isStray = (name: string): boolean => name.startsWith(STRAY)
+export const isPositional = (name: string): boolean => name.startsWith(POSITIONAL)
 
 interface ExecStart extends SettingsFormat<readonly string[]> {
   /** Renders a unit's ExecStart= for a binary, with each flag on its own line. */
@@ -208,13 +207,13 @@ interface ExecStart extends SettingsFormat<readonly string[]> {
 /** The format of a command line, with the binary first. The source of a setting is the flag itself. */
 export const execStart: ExecStart = {
   read: (argv) =>
-    [...flagsIn(argv)].flatMap(([name, values]) =>
-      isStray(name) ? [] : values.map((value) => ({ name, value, source: name })),
+    [...parseFlags(argv)].flatMap(([name, values]) =>
+      isPositional(name) ? [] : values.map((value) => ({ name, value, source: name })),
     ),
   nameOf: (flag) => `--${flag}`,
   render: (program, flags) => {
-    const words = flags.map(({ name, value }) => quoteArgument(`--${name}=${value}`))
-    return `ExecStart=${[quoteProgram(program), ...words].join(' \\\n  ')}`
+    const args = flags.map(({ name, value }) => quoteArgument(`--${name}=${value}`))
+    return `ExecStart=${[quoteBinaryPath(program), ...args].join(' \\\n  ')}`
   },
 }
 
@@ -297,15 +296,15 @@ const WILDCARD_ADDRESSES = ['0.0.0.0', '::']
  * port must match. True if a URL is unreadable or the settings show no listen URLs, as with a config file
  * that was not read.
  */
-export const listensAt = (settings: Settings, asked: string, to: 'peer' | 'client' = 'peer'): boolean => {
+export const listensAt = (settings: Settings, target: string, to: 'peer' | 'client' = 'peer'): boolean => {
   const urls = settings.urls(`listen-${to}-urls`).map(hostAndPort)
-  const place = hostAndPort(asked)
-  if (urls.length === 0 || place === undefined) return true
+  const wanted = hostAndPort(target)
+  if (urls.length === 0 || wanted === undefined) return true
   return urls.some(
     (url) =>
       url === undefined ||
-      (url.port === place.port &&
-        (url.host === place.host || WILDCARD_ADDRESSES.includes(url.host) || !isIpAddress(place.host))),
+      (url.port === wanted.port &&
+        (url.host === wanted.host || WILDCARD_ADDRESSES.includes(url.host) || !isIpAddress(wanted.host))),
   )
 }
 
@@ -318,7 +317,7 @@ export const isAtAddressesOf = (settings: Settings, member: Member): boolean =>
   listensForPeersOf(settings, member) &&
   listensAt(settings, localUrl(member, member.clientUrl), 'client') &&
   // Behind NAT, the addresses that it binds do not show which one it has.
-  (standInAddress(member) === undefined ||
+  (substituteAddress(member) === undefined ||
     settings.urls('advertise-client-urls').some((url) => hostAndPort(url)?.host === member.address))
 
 /**

@@ -11,7 +11,7 @@ import { socketsIn, usesAutoTls } from './in-force.js'
 
 export const TLS_STEPS: readonly TlsStep[] = ['listen', 'peers', 'close']
 
-/** How far a member has to go, and the flags for its certificates that it lacks. */
+/** The TLS step that a member must reach, and the certificate flags that it lacks. */
 export interface TlsRequest {
   readonly step: TlsStep
   readonly flags: readonly EtcdFlag[]
@@ -39,11 +39,11 @@ export const urlsInEffect = (settings: Flags, ...names: readonly UrlFlag[]): rea
 const isOnLoopback = (url: string): boolean =>
   socketsIn(url).some(({ address }) => isLoopbackAddress(address))
 const isPlainOnNetwork = (url: string): boolean => isPlainUrl(url) && !isOnLoopback(url)
-const secured = (url: string): string => withScheme(url, 'https')
+const withHttps = (url: string): string => withScheme(url, 'https')
 
 /**
- * Checks whether a member offers clients plain HTTP. A further listener on loopback does not count, because
- * that is the matter of `local-http-listener`.
+ * Checks whether a member offers clients plain HTTP. A further listener on loopback is ignored, because
+ * `local-http-listener` controls it.
  */
 export const servesPlainClients = (settings: Flags): boolean =>
   urlsInEffect(settings, 'advertise-client-urls').some(isPlainUrl) ||
@@ -61,17 +61,17 @@ export const servesWithAutoTls = (settings: Flags): boolean =>
   (usesAutoTls(settings, 'auto-tls') && !listensOnlyPlain(settings, 'client')) ||
   (usesAutoTls(settings, 'peer-auto-tls') && !listensOnlyPlain(settings, 'peer'))
 
-/** Checks whether these flags have `--client-cert-auth`, which makes the name in a certificate a user. */
-export const namesUsersByCertificate = (flags: Flags): boolean =>
+/** Checks for `--client-cert-auth`, with which etcd takes a certificate's common name as the user. */
+export const hasClientCertAuth = (flags: Flags): boolean =>
   isOnValue(lastFlag(flags, 'client-cert-auth') ?? '')
 
 /**
- * Reports `--client-cert-auth` in `args`, if it is new to a member whose `next` start is unfit for it. Beside
- * plain HTTP, the JSON gateway would lend the member's name to anybody. Without a CA, no client gets in.
+ * Reports a new `--client-cert-auth` in `args` that is unsafe with the member's `next` settings. With plain
+ * HTTP, the JSON gateway would let anybody act as the member's user. Without a CA, no client could connect.
  */
-export const certificateNameFindings = (args: Flags, now: Flags, next: Flags) => {
+export const clientCertAuthFindings = (args: Flags, current: Flags, next: Flags) => {
   const isPlain = servesPlainClients(next)
-  const isNew = namesUsersByCertificate(args) && !namesUsersByCertificate(now)
+  const isNew = hasClientCertAuth(args) && !hasClientCertAuth(current)
   if (!isNew || (!isPlain && lastFlag(next, 'trusted-ca-file'))) return []
   return [
     {
@@ -99,7 +99,7 @@ export const lacksTlsStep = (settings: Flags, step: TlsStep): boolean => {
   const urls = urlsInEffect(settings, 'listen-client-urls')
   const lacksListener =
     urls.every((url) => !url.startsWith('https:')) ||
-    urls.some((url) => isPlainOnNetwork(url) && !urls.includes(secured(url)))
+    urls.some((url) => isPlainOnNetwork(url) && !urls.includes(withHttps(url)))
   return portsWithoutCertificate(settings).length > 0 || (servesPlainClients(settings) && lacksListener)
 }
 
@@ -120,15 +120,15 @@ export const tlsEdits = (settings: Flags, request: TlsRequest | undefined, keeps
   const edit = (name: UrlFlag, staysPlain: (url: string) => boolean, getsTls = true): EtcdFlag => {
     const urls = urlsInEffect(settings, name).flatMap((url) => [
       ...(staysPlain(url) ? [url] : []),
-      ...(getsTls ? [secured(url)] : []),
+      ...(getsTls ? [withHttps(url)] : []),
     ])
     return { name, value: [...new Set(urls)].join(',') }
   }
   const closes = step === 'close'
   const forClients = [
     edit('listen-client-urls', (url) => !closes || (keepsLoopback && isOnLoopback(url))),
-    // Patroni and clients with auto-sync follow these, also if they have no certificate yet. They are set in
-    // any case, because etcd does not start with listeners and no advertised URL.
+    // Patroni and clients with auto-sync follow the advertised URLs, even if they have no certificate yet.
+    // The flag is always set, because etcd does not start with listeners and no advertised URL.
     edit('advertise-client-urls', () => !closes, closes),
   ]
   const forPeers = [edit('listen-peer-urls', () => false), edit('initial-advertise-peer-urls', () => false)]
@@ -141,15 +141,15 @@ export const tlsEdits = (settings: Flags, request: TlsRequest | undefined, keeps
 
 /** Checks whether a setting has the same addresses and ports before and after, whatever their schemes. */
 export const keepsAddresses = (name: string, before: Flags, after: Flags): boolean => {
-  const places = (settings: Flags) =>
-    [...new Set(urlsInEffect(settings, name as UrlFlag).map(secured))].join()
-  return Object.hasOwn(DEFAULT_URLS, name) && places(before) === places(after)
+  const addresses = (settings: Flags) =>
+    [...new Set(urlsInEffect(settings, name as UrlFlag).map(withHttps))].join()
+  return Object.hasOwn(DEFAULT_URLS, name) && addresses(before) === addresses(after)
 }
 
 /** Returns a list of URLs with TLS in place of plain HTTP, except for listeners on loopback. */
 export const withoutPlainUrls = ({ name, value }: EtcdFlag): EtcdFlag => {
   const urls = value
     .split(',')
-    .map((url) => (name === 'listen-client-urls' && isOnLoopback(url) ? url : secured(url)))
+    .map((url) => (name === 'listen-client-urls' && isOnLoopback(url) ? url : withHttps(url)))
   return { name, value: [...new Set(urls)].join(',') }
 }

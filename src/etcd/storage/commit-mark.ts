@@ -1,10 +1,11 @@
 /**
  * Keeps `--force-new-cluster` from dropping log entries that a member has applied.
  *
- * etcd syncs the index up to which its log is committed only together with the next entry. So after a crash
- * the database can be ahead of that mark. The flag drops all entries past the mark, while their effects stay
- * in the database. Members that join replay the log, and then hold other data (etcd issues 14009 and 20009).
- * Newer releases raise the mark themselves. For the others it is appended to the log, as etcd would have.
+ * etcd syncs its commit index to the WAL (the "commit mark") only together with the next entry. After a
+ * crash, the database can therefore be ahead of that mark. The flag drops all entries past the mark, while
+ * their effects stay in the database. Members that join replay the log, and then hold other data (etcd issues
+ * 14009 and 20009). Newer releases raise the mark themselves. For older ones, etcd-deploy appends it to the
+ * WAL.
  */
 import { compareVersions, parseVersion } from '../../cluster/version.js'
 import { readDatabase } from './database.js'
@@ -36,24 +37,24 @@ export interface CommitMark {
 const STATE = 3n
 
 /**
- * Returns the record that marks the log as committed up to `applied`, with its offset in `end`, the tail of
- * the WAL. Undefined if the log has that mark or lacks that entry, or if its tail cannot be read.
+ * Returns the record that marks the log as committed up to `applied`, with its offset in `walTail`. Returns
+ * undefined if the log already has that mark or lacks that entry, or if its tail cannot be read.
  */
-export const missingCommitMark = (end: Buffer, applied: bigint): CommitMark | undefined => {
-  const records = recordsInWalTail(end)
+export const missingCommitMark = (walTail: Buffer, applied: bigint): CommitMark | undefined => {
+  const records = recordsInWalTail(walTail)
   const newest = records.findLast(({ kind }) => kind === STATE)?.data
   const state = newest && protobufFieldsByNumber(newest)
   const [term, vote, commit] = [1, 2, 3].map((field) => state?.get(field))
   if (typeof term !== 'bigint' || typeof vote !== 'bigint' || typeof commit !== 'bigint') return undefined
-  if (applied <= commit || applied > BigInt(lastWalEntry(end)?.index ?? 0)) return undefined
+  if (applied <= commit || applied > BigInt(lastWalEntry(walTail)?.index ?? 0)) return undefined
   const { checksum, next } = records.at(-1)!
   const data = Buffer.from([0x08, ...toVarint(term), 0x10, ...toVarint(vote), 0x18, ...toVarint(applied)])
   const sum = toVarint(BigInt(crc32c(checksum, data)))
   const record = Buffer.from([0x08, Number(STATE), 0x10, ...sum, 0x1a, data.length, ...data])
-  // The length field ends in the number of bytes that fill the record up to a multiple of eight.
-  const filled = (8 - (record.length % 8)) % 8
-  const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, filled === 0 ? 0 : 0x80 | filled])
-  return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(filled)]) }
+  // The last byte of the length field has the number of bytes that pad the record to a multiple of eight.
+  const padding = (8 - (record.length % 8)) % 8
+  const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, padding === 0 ? 0 : 0x80 | padding])
+  return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(padding)]) }
 }
 
 /** Continues a CRC-32C, the checksum of the WAL, over more data. */

@@ -33,12 +33,12 @@ const DAMAGE_PATTERNS = [
 ]
 
 /** Errors that can occur with intact data: a wrong owner, a failing disk, or a lock of another process. */
-const OBSTACLES =
+const NOT_DAMAGE =
   /permission denied|no space left|read-only file system|input\/output error|too many open files|cannot allocate memory|already locked/i
 
 /** Checks whether the fatal log line of a member shows that it exited because its data is damaged. */
 export const showsDamagedData = (output: string): boolean =>
-  !OBSTACLES.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output))
+  !NOT_DAMAGE.test(output) && DAMAGE_PATTERNS.some((sign) => sign.test(output))
 
 /**
  * Computes the ID that a member gets when a cluster is bootstrapped with this token, in lower-case hex

@@ -4,7 +4,7 @@ import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { asFields, asHexId, parseExactJson, asString, asStrings } from '../api/replies.js'
 import { type ByteOrder, byteOrderOf } from './byte-order.js'
-import type { PeerUrlsSet } from './wal.js'
+import type { MemberPeerUrls } from './wal.js'
 
 type Bucket = ReadonlyMap<string, Buffer>
 
@@ -73,13 +73,13 @@ const LEAF = 2
 /** Each page is visited only once, because a damaged tree may have cycles. */
 const treeRows = (root: number, pagesByNumber: ReadonlyMap<number, Buffer>, order: ByteOrder): Bucket => {
   const rows = new Map<string, Buffer>()
-  const open = [root]
-  const entered = new Set<number>()
-  for (let number = open.pop(); number !== undefined; number = open.pop()) {
+  const pending = [root]
+  const visited = new Set<number>()
+  for (let number = pending.pop(); number !== undefined; number = pending.pop()) {
     const page = pagesByNumber.get(number)
-    if (page === undefined || entered.has(number)) continue
-    entered.add(number)
-    if (order.u16(page, 8) === BRANCH) open.push(...childPageNumbers(page, order))
+    if (page === undefined || visited.has(number)) continue
+    visited.add(number)
+    if (order.u16(page, 8) === BRANCH) pending.push(...childPageNumbers(page, order))
     else for (const [key, value] of leafRows(page, order) ?? []) rows.set(key, value)
   }
   return rows
@@ -111,7 +111,7 @@ const leafRows = (page: Buffer, order: ByteOrder): Bucket | undefined => {
  */
 export const authenticationInDatabase = (lines: readonly string[]): Access | undefined => {
   const bucket = readDatabase(lines)
-  // A user's row has the hash of its password, which must not get any further.
+  // A user's row has the hash of its password, so only a digest of the row leaves this function.
   const digests = (rows: Bucket | undefined): Accounts =>
     rows && new Map([...rows].map(([name, row]) => [name, createHash('sha256').update(row).digest('hex')]))
   const auth = bucket('auth')
@@ -121,7 +121,7 @@ export const authenticationInDatabase = (lines: readonly string[]): Access | und
 }
 
 /** The cluster's members as one member's database records them. */
-export interface MembersKnown {
+export interface StoredMembers {
   /** The rows of the bucket `members`. etcd 3.6 starts from them; 3.5 writes them but does not read them. */
   readonly rows: readonly MemberListed[]
   /** The actual members, as far as the database shows. */
@@ -131,16 +131,17 @@ export interface MembersKnown {
 }
 
 /**
- * Reads the members from the output of host/sh/lib/database-pages.sh; none if unreadable. Since 3.5, raft's
- * configuration decides who is in `members` and who votes; `perhaps` has the other `rows` of the bucket. A
- * restore does not rewrite that configuration, so it is ignored if it lacks `ownId`, the database's owner, or
- * names a member without a row. `moves` are peer URLs that the rows may lack, the oldest first.
+ * Reads the members from the output of host/sh/lib/database-pages.sh; none if it is unreadable.
+ *
+ * Since 3.5, raft's configuration decides who is a member and who votes. A restore does not rewrite that
+ * configuration, so it is ignored if it lacks `ownId`, the database's owner, or has a member without a row.
+ * `moves` are changes of peer URLs that the rows may lack, the oldest first.
  */
 export const knownMembers = (
   lines: readonly string[],
   ownId: string,
-  moves: readonly PeerUrlsSet[] = [],
-): MembersKnown => {
+  moves: readonly MemberPeerUrls[] = [],
+): StoredMembers => {
   const bucket = readDatabase(lines)
   const rows = moves.reduce(withMove, [...(bucket('members')?.values() ?? [])].flatMap(parseMemberRow))
   const state = bucket('meta')?.get('confState')
@@ -157,7 +158,7 @@ export const knownMembers = (
 }
 
 /** Returns the rows with one member's new peer URLs, unless another has one: etcd refuses such a move. */
-const withMove = (rows: readonly MemberListed[], { id, peerUrls }: PeerUrlsSet): readonly MemberListed[] =>
+const withMove = (rows: readonly MemberListed[], { id, peerUrls }: MemberPeerUrls): readonly MemberListed[] =>
   rows.some((row) => row.id !== id && peerUrls.some((url) => hasPeerUrl(row, url)))
     ? rows
     : rows.map((row) => (row.id === id ? { ...row, peerUrls } : row))

@@ -1,4 +1,4 @@
-/** Adds up the lines of host/sh/inspect/key-sizes.sh. Memory is bounded, however many there are. */
+/** Aggregates the lines of host/sh/inspect/key-sizes.sh, in bounded memory. */
 import { isUtf8 } from 'node:buffer'
 import { hashOfKey, keyTable } from '../../cluster/keys/key-table.js'
 import { choosePrefixes, type PrefixNode, prefixTree } from '../../cluster/keys/prefix-tree.js'
@@ -12,8 +12,8 @@ const MIN_ROW_BYTES = 42
 const ALARMS: Readonly<Record<string, string>> = { 1: 'NOSPACE', 2: 'CORRUPT' }
 
 /**
- * Returns a key, given in latin1, as one short line of text. Bytes that are not printable stand as `\xNN`,
- * and so does the backslash.
+ * Returns a key, given in latin1, as one short line of text. Unprintable bytes and the backslash are written
+ * as `\xNN`.
  */
 export const printableKey = (key: string): string => {
   const whole = Buffer.from(key, 'latin1')
@@ -39,7 +39,7 @@ const topKeys = () => {
   return { top, offer }
 }
 
-const emptyReading = (dbSize: number, roomForKeys: number) => ({
+const emptyTotals = (dbSize: number, roomForKeys: number) => ({
   tree: prefixTree(dbSize),
   table: keyTable(roomForKeys),
   rewritten: topKeys(),
@@ -48,21 +48,21 @@ const emptyReading = (dbSize: number, roomForKeys: number) => ({
   counts: { revision: 0, compacted: 0, leases: 0, longestTtl: 0, leasedRevisions: 0, cutKeys: 0 },
 })
 
-type Reading = ReturnType<typeof emptyReading>
+type Totals = ReturnType<typeof emptyTotals>
 
 const wholeNumber = (text = ''): number => (Number.isSafeInteger(Number(text)) ? Number(text) : 0)
 
-/** Every name is decoded here: a buffer for each would be megabytes of garbage a second. */
+/** Every key is decoded into this buffer. A buffer for each would be megabytes of garbage a second. */
 const SCRATCH = Buffer.alloc(8192)
 
-const countRevision = ({ tree, table, rewritten, largest, counts }: Reading, words: readonly string[]) => {
-  const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = words.slice(1, 6).map(wholeNumber)
+const countRevision = ({ tree, table, rewritten, largest, counts }: Totals, fields: readonly string[]) => {
+  const [revision = 0, value = 0, lease = 0, length = 0, skip = 0] = fields.slice(1, 6).map(wholeNumber)
   if (length < 1) return
-  const decoded = SCRATCH.write(words[6] ?? '', 'base64')
+  const decoded = SCRATCH.write(fields[6] ?? '', 'base64')
   const key = SCRATCH.toString('latin1', skip, Math.min(decoded, skip + length))
   const bytes = length + Math.max(0, value)
   const hash = hashOfKey(key, length)
-  // The golden ratio gives each revision of a key another lot.
+  // The golden ratio gives each revision of a key a different pseudo-random number.
   const { id: node } = tree.add(key, bytes, (hash / 2 ** 53 + revision * 0.618033988749895) % 1)
   const known = table.add(hash, { revision, bytes, isDeletion: value < 0, lease, node })
   if (known && known.revisions > 1) rewritten.offer(hash, key, known.revisions, known.allBytes)
@@ -73,10 +73,10 @@ const countRevision = ({ tree, table, rewritten, largest, counts }: Reading, wor
 }
 
 /**
- * Sets the live keys and bytes of each prefix. With a sample of the keys, a prefix has the same share of them
- * as its sample. Its bytes in all are exact even then.
+ * Sets the live keys and bytes of each prefix. If the keys were sampled, the share of live data in the sample
+ * is extrapolated. The total bytes of a prefix are exact even then.
  */
-const countLiveKeys = (nodes: readonly PrefixNode[], table: Reading['table']): void => {
+const countLiveKeys = (nodes: readonly PrefixNode[], table: Totals['table']): void => {
   const samples = nodes.map(() => ({ keys: 0, liveBytes: 0, revisions: 0, bytes: 0 }))
   table.forEach(({ node, liveBytes, revisions, allBytes }) => {
     const sample = samples[node]!
@@ -94,8 +94,8 @@ const countLiveKeys = (nodes: readonly PrefixNode[], table: Reading['table']): v
   }
 }
 
-const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => {
-  const { tree, table, counts } = reading
+const summarizeTotals = (totals: Totals, isConsistent: boolean): DatabaseContents => {
+  const { tree, table, counts } = totals
   countLiveKeys(tree.nodes, table)
   const { rows, isEstimate } = choosePrefixes(tree.nodes)
   const sum = (field: 'keys' | 'revisions' | 'bytes' | 'liveBytes'): number =>
@@ -103,7 +103,7 @@ const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => 
   const isSampled = table.oneIn() > 1
   const leasesInUse = isSampled ? counts.leasedRevisions : table.leasesInUse()
   const estimates = [
-    !isSteady &&
+    !isConsistent &&
       'all key statistics, because the database changed while it was read, or a page could not be read',
     isSampled &&
       `the numbers of keys, the shares of history and the keys most often rewritten, which come from one key in ${table.oneIn()}`,
@@ -125,47 +125,47 @@ const contentsRead = (reading: Reading, isSteady: boolean): DatabaseContents => 
       liveBytes,
       historyBytes: bytes - liveBytes,
     })),
-    mostRewritten: reading.rewritten.top.map(({ key, score, bytes }) => ({
+    mostRewritten: totals.rewritten.top.map(({ key, score, bytes }) => ({
       key: printableKey(key),
       revisions: score,
       bytes,
     })),
-    largestValues: reading.largest.top.map(({ key, bytes }) => ({ key: printableKey(key), bytes })),
+    largestValues: totals.largest.top.map(({ key, bytes }) => ({ key: printableKey(key), bytes })),
     leases: {
       count: counts.leases,
       withoutKeys: Math.max(0, counts.leases - leasesInUse),
       longestTtlSeconds: counts.longestTtl,
     },
-    alarms: [...reading.alarms],
+    alarms: [...totals.alarms],
     estimates: estimates.filter((estimate) => estimate !== false),
   }
 }
 
 /**
- * Returns a reader for a database of about `dbSize` bytes. `take` gets every line, and `contents` then
- * returns the result, or undefined if the lines did not come to their end. Only tests pass `roomForKeys`.
+ * Returns a reader for a database of about `dbSize` bytes. Pass every line to `take`. `contents` then returns
+ * the result, or undefined if the `end` line is missing. Only tests pass `roomForKeys`.
  */
 export const keySizesReader = (dbSize: number, roomForKeys = 1000 + dbSize / MIN_ROW_BYTES) => {
-  let reading: Reading | undefined
+  let totals: Totals | undefined
   let end: string | undefined
   const take = (line: string): void => {
-    const words = line.split(' ', 7)
-    const [word, first = ''] = words
-    if (word === 'start') return void ([reading, end] = [undefined, undefined])
-    if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(word!)) return
-    reading ??= emptyReading(dbSize, roomForKeys)
-    const { counts } = reading
-    if (word === 'row') countRevision(reading, words)
-    else if (word === 'revision') counts.revision = Math.max(counts.revision, wholeNumber(first))
-    else if (word === 'compacted') counts.compacted = wholeNumber(first)
-    else if (word === 'end') end = first
-    else if (word === 'alarm' && Object.hasOwn(ALARMS, first)) reading.alarms.add(ALARMS[first]!)
-    else if (word === 'lease') {
+    const fields = line.split(' ', 7)
+    const [lineKind, first = ''] = fields
+    if (lineKind === 'start') return void ([totals, end] = [undefined, undefined])
+    if (!['row', 'revision', 'lease', 'alarm', 'compacted', 'end'].includes(lineKind!)) return
+    totals ??= emptyTotals(dbSize, roomForKeys)
+    const { counts } = totals
+    if (lineKind === 'row') countRevision(totals, fields)
+    else if (lineKind === 'revision') counts.revision = Math.max(counts.revision, wholeNumber(first))
+    else if (lineKind === 'compacted') counts.compacted = wholeNumber(first)
+    else if (lineKind === 'end') end = first
+    else if (lineKind === 'alarm' && Object.hasOwn(ALARMS, first)) totals.alarms.add(ALARMS[first]!)
+    else if (lineKind === 'lease') {
       counts.leases++
       counts.longestTtl = Math.max(counts.longestTtl, wholeNumber(first))
     }
   }
   const contents = (): DatabaseContents | undefined =>
-    reading && end !== undefined ? contentsRead(reading, end === '1') : undefined
+    totals && end !== undefined ? summarizeTotals(totals, end === '1') : undefined
   return { take, contents }
 }

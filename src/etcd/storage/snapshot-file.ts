@@ -40,7 +40,7 @@ export interface FileProblem {
 export const UNPACK = 'unpack it first, and give the snapshot in it'
 export const ANOTHER_COPY = 'use another copy or another snapshot'
 
-/** The formats that are taken off a file on the runner, with first bytes and name in messages. */
+/** The formats that are unpacked on the runner, each with its first bytes and its name in messages. */
 const PACKINGS = {
   age: [/^age-encryption\.org\//, 'encrypted with age'],
   tar: [/^[^]{257}ustar/, 'a tar archive'],

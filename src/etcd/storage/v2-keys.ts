@@ -1,5 +1,5 @@
 /** Decides whether a member serves etcd's v2 API, and finds the keys of that API in a raft snapshot. */
-import { MOST_V2_NAMES, type V2Tally } from '../../cluster/keys/v2-keys.js'
+import { MAX_V2_NAMES, type V2Tally } from '../../cluster/keys/v2-keys.js'
 import { compareMinors } from '../../cluster/version.js'
 import { count, visibleLine } from '../../text.js'
 import { canonicalValue } from '../settings/config-keys.js'
@@ -37,8 +37,8 @@ export const tallyStoredV2Keys = (file: Buffer): V2Tally => {
     .filter((path) => path.lastIndexOf('/') === 0)
   return {
     keys: nodes.filter((node) => node.includes(KEY_END)).length,
-    names: names.slice(0, MOST_V2_NAMES).map((name) => visibleLine(name, 100)),
-    moreNames: Math.max(names.length - MOST_V2_NAMES, 0),
+    names: names.slice(0, MAX_V2_NAMES).map((name) => visibleLine(name, 100)),
+    moreNames: Math.max(names.length - MAX_V2_NAMES, 0),
   }
 }
 

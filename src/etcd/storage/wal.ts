@@ -119,14 +119,14 @@ const rowsInV2Store = (store: Buffer | undefined) => {
 }
 
 /** The peer URLs that a member had at some time. */
-export type PeerUrlsSet = Pick<MemberListed, 'id' | 'peerUrls'>
+export type MemberPeerUrls = Pick<MemberListed, 'id' | 'peerUrls'>
 
 /** Returns the members' peer URLs in a raft snapshot file; none if it is missing or damaged. */
-export const peerUrlsInRaftSnapshot = (file: Buffer | undefined): readonly PeerUrlsSet[] =>
+export const peerUrlsInRaftSnapshot = (file: Buffer | undefined): readonly MemberPeerUrls[] =>
   rowsInV2Store(bytesField(bytesField(file, 2), 1))
 
 /** Returns the member and peer URLs in the JSON of a log entry that adds or moves one; none if damaged. */
-export const peerUrlsInLogEntry = (json: string): readonly PeerUrlsSet[] => {
+export const peerUrlsInLogEntry = (json: string): readonly MemberPeerUrls[] => {
   try {
     const { id, peerURLs } = asFields(parseExactJson(json, 'member'))
     return [{ id: asHexId(id), peerUrls: asStrings(peerURLs) }]
@@ -141,7 +141,7 @@ const v2Children = (node: unknown): Fields => asFields(asFields(node)['Children'
  * Parses raft's log line "switched to configuration voters=(1 2) learners=(3)" (etcd-io/raft, raft.go,
  * switchToConfig), and converts its decimal IDs to hex. Returns undefined for any other line.
  */
-export const membersSwitchedTo = (line: string): RaftMembers | undefined => {
+export const parseConfigSwitch = (line: string): RaftMembers | undefined => {
   const [, voters, learners = ''] =
     /switched to configuration voters=\(([0-9 ]{0,2000})\)(?: learners=\(([0-9 ]{0,2000})\))?/.exec(line) ??
     []
@@ -174,30 +174,30 @@ export interface WalRecord {
  * Returns the records in the tail of a WAL file. The tail must start at a multiple of eight bytes, and may
  * end in zeros. Nothing marks the start of a record, so this looks for a chain that reaches the end.
  */
-export const recordsInWalTail = (end: Buffer): readonly WalRecord[] => {
-  /** The records from which a chain leads to the end, by offset. */
-  const leading = new Map<number, WalRecord>()
-  const last = end.length - (end.length % 8)
+export const recordsInWalTail = (tail: Buffer): readonly WalRecord[] => {
+  /** The records from which a chain of records reaches the end, by offset. */
+  const chained = new Map<number, WalRecord>()
+  const last = tail.length - (tail.length % 8)
   let first = last
   for (let at = last - 8; at >= 0; at -= 8) {
-    const size = recordSizeAt(end, at)
+    const size = recordSizeAt(tail, at)
     // This is preallocated space, or the middle of a record.
     if (size <= 0) continue
     const next = at + 8 + Math.ceil(size / 8) * 8
-    const reaches = leading.has(next) || next === last || (next < last && recordSizeAt(end, next) === 0)
-    const record = reaches ? decodeRecord(end.subarray(at + 8, at + 8 + size)) : undefined
+    const reaches = chained.has(next) || next === last || (next < last && recordSizeAt(tail, next) === 0)
+    const record = reaches ? decodeRecord(tail.subarray(at + 8, at + 8 + size)) : undefined
     if (record === undefined) continue
-    leading.set(at, { next, ...record })
+    chained.set(at, { next, ...record })
     first = at
   }
   const records: WalRecord[] = []
-  for (let record = leading.get(first); record; record = leading.get(record.next)) records.push(record)
+  for (let record = chained.get(first); record; record = chained.get(record.next)) records.push(record)
   return records
 }
 
 /** Returns the term and index of the last raft entry in the tail of a WAL file, if there is one. */
-export const lastWalEntry = (end: Buffer): LogPosition | undefined =>
-  recordsInWalTail(end)
+export const lastWalEntry = (tail: Buffer): LogPosition | undefined =>
+  recordsInWalTail(tail)
     .flatMap(({ kind, data }) => {
       const entry = kind === ENTRY && data ? protobufFieldsByNumber(data) : undefined
       const [term, index] = [entry?.get(2), entry?.get(3)]
@@ -213,8 +213,8 @@ export const lastWalEntry = (end: Buffer): LogPosition | undefined =>
  */
 const recordSizeAt = (octets: Buffer, at: number): number => {
   const [size, high] = [octets.readUIntLE(at, 6), octets.readUInt16LE(at + 6)]
-  const filled = (8 - (size % 8)) % 8
-  return high === (filled === 0 ? 0 : (0x80 | filled) << 8) ? size : -1
+  const padding = (8 - (size % 8)) % 8
+  return high === (padding === 0 ? 0 : (0x80 | padding) << 8) ? size : -1
 }
 
 const decodeRecord = (octets: Buffer): Omit<WalRecord, 'next'> | undefined => {
@@ -236,11 +236,11 @@ export const walIdentity = (head: Buffer): DataIdentity | undefined => {
   for (let at = 0; at + 8 <= head.length;) {
     const size = head.readUIntLE(at, 6)
     // Records are padded to eight bytes. The last byte of the length field holds the padding.
-    const filled = size + (head[at + 7]! & 0x80 ? head[at + 7]! & 0x07 : 0)
+    const paddedSize = size + (head[at + 7]! & 0x80 ? head[at + 7]! & 0x07 : 0)
     const record = protobufFieldsByNumber(head.subarray(at + 8, at + 8 + size))
     if (record === undefined) return undefined
     if (record.get(1) === METADATA) return decodeIdentity(record.get(3))
-    at += 8 + filled
+    at += 8 + paddedSize
   }
   return undefined
 }

@@ -1,7 +1,13 @@
 /** Reads the settings of a member whose unit another tool wrote, with or without this action's drop-in. */
 import { flagsInConfig, isBooleanFlag } from '../settings/config-keys.js'
 import type { Variable } from '../settings/environment.js'
-import { flagsIn, isStray, resolveSettings, type Setting, type Settings } from '../settings/settings.js'
+import {
+  parseFlags,
+  isPositional,
+  resolveSettings,
+  type Setting,
+  type Settings,
+} from '../settings/settings.js'
 import { parseUnit, splitWords } from './parse-unit.js'
 
 /** The name of this action's drop-in in `NAME.service.d`. */
@@ -66,7 +72,7 @@ export const unquoteUnitWord = (written: string): string => splitWords(written).
 const serviceValues = ({ text }: TextFile, name: string): readonly string[] =>
   parseUnit(text).flatMap(({ section, key, value }) => (section === 'Service' && key === name ? [value] : []))
 
-/** The assignment of a variable in a shell. One of etcd's own would be a setting that no plan could see. */
+/** A variable assignment in a shell. `ETCD_*` is excluded, because no plan could see such a setting. */
 const ASSIGNMENT = String.raw`(?!ETCD_)[A-Za-z_]\w*=(?:\$+\([\w /.-]*\)|\$\{\w+\}|"[\w @%:/.,+=-]*"|[\w@%:/.,+=-])*`
 
 /** Matches what precedes the command of a script: its assignments as a group, and `exec`. */
@@ -81,11 +87,11 @@ const PORTABLE_WORD = /^(?:\$\w+|(?!\$)(?:\$\{\w+\}|[\w@%:/.,+=-]|"(?:\$\{\w+\}|
 const RUN_ARGUMENTS = '"$$0" "$$@"'
 
 /**
- * Takes apart `sh -c SCRIPT` if the script only sets variables and runs one command. The command's words move
- * behind the script, where a drop-in can change them as in a direct start, with no second level of quotes.
- * Undefined for any other line.
+ * Splits `sh -c SCRIPT` if the script only sets variables and runs one command; otherwise returns undefined.
+ * The command's arguments move behind the script, so that a drop-in can change them as in a direct start,
+ * without a second level of quotes.
  */
-const shellStart = ([shell = '', option, script = '', ...rest]: readonly string[]) => {
+const splitShellCommand = ([shell = '', option, script = '', ...rest]: readonly string[]) => {
   if (!SHELL.test(unquoteUnitWord(shell)) || option !== '-c') return undefined
   const text = unquoteUnitWord(script)
   const [before = '', assignments = ''] = BEFORE_COMMAND.exec(text) ?? []
@@ -98,7 +104,7 @@ const shellStart = ([shell = '', option, script = '', ...rest]: readonly string[
 }
 
 /** Checks whether the words before etcd only set its priority, or variables that are not its settings. */
-const isTransparentLead = (written: readonly string[]): boolean => {
+const isHarmlessWrapper = (written: readonly string[]): boolean => {
   const [command, ...rest] = written.map(unquoteUnitWord)
   if (command === undefined || PRIORITY_COMMAND.test(command)) return true
   return /(?:^|\/)env$/.test(command) && rest.every((word) => /^(?!ETCD_)\w+=/.test(word))
@@ -109,15 +115,15 @@ const isTransparentLead = (written: readonly string[]): boolean => {
  * arguments. All three are empty unless the line starts etcd directly, through a command such as `nice`, or
  * through a shell that only sets variables.
  */
-export const startLine = (units: readonly TextFile[]): StartLine => {
+export const parseStartLine = (units: readonly TextFile[]): StartLine => {
   const file = units.findLast((one) => serviceValues(one, 'ExecStart').length > 0)
   const path = (file ?? units[0])?.path ?? ''
   const line = (file && serviceValues(file, 'ExecStart').at(-1)) ?? ''
   const prefix = /^[-+!]*/.exec(line)?.[0] ?? ''
   const all: readonly string[] = line.slice(prefix.length).match(WORD) ?? []
-  const { lead: shell, words } = shellStart(all) ?? { lead: [], words: all }
+  const { lead: shell, words } = splitShellCommand(all) ?? { lead: [], words: all }
   const at = words.findIndex((word) => ETCD.test(unquoteUnitWord(word)))
-  if (at < 0 || !isTransparentLead(words.slice(0, at))) return { path, lead: '', program: '', args: [] }
+  if (at < 0 || !isHarmlessWrapper(words.slice(0, at))) return { path, lead: '', program: '', args: [] }
   const lead = prefix + [...shell, ...words.slice(0, at), ''].join(' ')
   return { path, lead, program: words[at] ?? '', args: groupArguments(words.slice(at + 1)) }
 }
@@ -164,24 +170,27 @@ const firstNonFlagIndex = ({ args }: StartLine): number => {
  * come from the command line of the running process, which may run with or without our drop-in.
  */
 export const execStartFlags = (start: ForeignStart, line: StartLine): readonly Setting[] => {
-  const running = flagsIn(start.argv ?? [])
-  const inEffect = startLine(start.units)
-  /** Tells the values of a flag in the process apart: from an open word, or from a value with a variable. */
+  const running = parseFlags(start.argv ?? [])
+  const inEffect = parseStartLine(start.units)
+  /**
+   * Splits the running process's values of a flag. `expanded` came from a word such as `$DAEMON_ARGS`.
+   * `unwritten` is the value of a flag that is in the unit, but has a variable or specifier in its value.
+   */
   const valuesOf = (flag: string) => {
-    const isIt = ({ name }: Argument): boolean => name === flag
-    const words = inEffect.args.filter(isIt)
+    const isThisFlag = ({ name }: Argument): boolean => name === flag
+    const words = inEffect.args.filter(isThisFlag)
     const values = [...(running.get(`--${flag}`) ?? [])]
-    const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isIt).length
+    const at = inEffect.args.slice(0, firstNonFlagIndex(inEffect)).filter(isThisFlag).length
     const expanded = values.splice(at, Math.max(values.length - words.length, 0))
     return {
       expanded,
       unwritten: values[words.findLastIndex(({ value }) => value === undefined)] ?? values[0],
     }
   }
-  const hasMore = line.program === '' || line.args.some(({ name }) => name === '')
+  const mayHaveExpansions = line.program === '' || line.args.some(({ name }) => name === '')
   const source = line.path
   const expanded = [...running.keys()]
-    .filter((flag) => hasMore && !isStray(flag))
+    .filter((flag) => mayHaveExpansions && !isPositional(flag))
     .map((flag) => flag.slice(2))
     .flatMap((name) =>
       valuesOf(name).expanded.map((value): Setting => ({ name, value, source, from: 'expansion' })),
@@ -209,7 +218,7 @@ export const foreignSettings = (
   start: ForeignStart,
   { units, configs = [] }: Pick<ForeignStart, 'units' | 'configs'> = start,
 ): ForeignSettings => {
-  const line = startLine(units)
+  const line = parseStartLine(units)
   const unset = units.filter(isOurOverrideFile).flatMap((file) => serviceValues(file, 'UnsetEnvironment'))
   const configAt = (path: string) =>
     configs.find((file) => isOurOverrideFile(file) === isOurOverrideFile({ path }))

@@ -1,5 +1,7 @@
+/** Reads the command line, directories and URLs of an etcd that a search of a host has found. */
+
 import { type EtcdStart, startsProxy } from '../../cluster/facts/etcds.js'
-import { tlsFilePaths, folderOf } from '../../cluster/places.js'
+import { tlsFilePaths, parentOf } from '../../cluster/paths.js'
 import { memoizeByObject, resolveSettings, type Settings, settingsInConfig } from '../settings/settings.js'
 import { parseExecStart, parseUnit, splitWords } from './parse-unit.js'
 
@@ -25,21 +27,21 @@ const CONTAINER_ENGINES = ['docker', 'podman', 'nerdctl', 'ctr', 'rkt']
 export const etcdCommand = (argv: readonly string[]): readonly string[] | undefined => {
   const program = baseName(argv[0] ?? '')
   if (program === 'etcd') return argv
-  const image = CONTAINER_ENGINES.includes(program)
-  if (!image && !WRAPPERS.includes(program)) return undefined
+  const isContainer = CONTAINER_ENGINES.includes(program)
+  if (!isContainer && !WRAPPERS.includes(program)) return undefined
   const words = argv.slice(1).flatMap((word) => word.replace(/["']/g, '').split(/\s+/))
   const at = words.findIndex((word, index) => {
-    const name = image ? withoutTag(word) : word
+    const name = isContainer ? withoutTag(word) : word
     const next = words[index + 1] ?? '-'
     return (
       /^(?!\/(?:var|etc)\/)(?:[\w.:@+/-]*\/)?etcd$/.test(name) &&
-      (next.startsWith('-') || next.startsWith('$') || image)
+      (next.startsWith('-') || next.startsWith('$') || isContainer)
     )
   })
   if (at < 0) return undefined
   // Outside a script the words are already split, and may contain blanks and quotes.
-  const own = image ? -1 : argv.indexOf(words[at]!)
-  return own < 0 ? words.slice(at) : argv.slice(own)
+  const indexInArgv = isContainer ? -1 : argv.indexOf(words[at]!)
+  return indexInArgv < 0 ? words.slice(at) : argv.slice(indexInArgv)
 }
 
 const withoutTag = (image: string): string => {
@@ -51,7 +53,7 @@ const withoutTag = (image: string): string => {
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** The directories and URLs of an etcd, as its start settings give them. */
-export interface EtcdPlaces {
+export interface EtcdLocations {
   /** Empty for etcd's default, which is below its working directory. */
   readonly dataDir: string
   /** Empty if the log is inside the data directory. */
@@ -63,7 +65,7 @@ export interface EtcdPlaces {
   readonly configFile: string
 }
 
-export const UNKNOWN_PLACES: EtcdPlaces = {
+export const UNKNOWN_LOCATIONS: EtcdLocations = {
   dataDir: '',
   walDir: '',
   peerUrls: [],
@@ -102,12 +104,12 @@ const expandVariables = (word: string, values: ReadonlyMap<string, string>): rea
 }
 
 /** Returns a found etcd's directories, URLs and config file. Undefined if its unit starts no etcd. */
-export const findPlaces = (start: EtcdStart): EtcdPlaces | undefined => {
+export const locationsOf = (start: EtcdStart): EtcdLocations | undefined => {
   const settings = startSettings(start)
-  return settings && { ...placesIn(settings), configFile: start.config?.path ?? '' }
+  return settings && { ...locationsFromSettings(settings), configFile: start.config?.path ?? '' }
 }
 
-export const placesIn = (settings: Settings): EtcdPlaces => {
+export const locationsFromSettings = (settings: Settings): EtcdLocations => {
   const urls = (...names: readonly string[]) => [...new Set(settings.urls(...names))]
   return {
     dataDir: settings.path('data-dir'),
@@ -131,10 +133,10 @@ const unitVariables = (unitText: string): Readonly<Record<string, string>> =>
  * undefined if its path does not fit this action's layout, and an unset `wal-dir` is empty. `hasOurNames`
  * tells whether all TLS files are named as this action names them.
  */
-export const directoriesIn = ({ program, value }: Settings) => {
+export const directoryInputs = ({ program, value }: Settings) => {
   const binDir = /^(\/.+)\/etcd$/.exec(program)?.[1]
   const walDir = value('wal-dir') && /^(\/.+)\/wal\/?$/.exec(value('wal-dir'))?.[1]
-  const caDir = folderOf(value('cert-file'))
+  const caDir = parentOf(value('cert-file'))
   const expected = tlsFilePaths({ caDir })
   const hasOurNames = Object.entries({
     'cert-file': expected.serverCertificate,

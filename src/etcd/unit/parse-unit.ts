@@ -124,7 +124,7 @@ const PLAIN = /^[A-Za-z0-9_@:/.,=+[\]-]+$/
 export const quoteArgument = (text: string): string => quoteWord(text.replaceAll('$', '$$$$'))
 
 /** In the binary's path in ExecStart=, systemd expands specifiers but not variables. */
-export const quoteProgram = (path: string): string => quoteWord(path)
+export const quoteBinaryPath = (path: string): string => quoteWord(path)
 
 /**
  * Quotes, if needed, one word of a unit's setting that is a list of words, such as ReadWritePaths=. `%` is

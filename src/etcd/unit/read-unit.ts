@@ -1,8 +1,8 @@
-/** The way back from a member's unit to the inputs that lead to it: the reverse of unit.ts and flags.ts. */
-import { type Addressing, addressWords, inUrl, localAddress } from '../../cluster/addresses.js'
-import type { EtcdFlag, Inherited } from '../../cluster/desired.js'
+/** Derives from a member's unit the inputs that render it: the reverse of unit.ts and flags.ts. */
+import { type Addressing, formatAddressOptions, urlHost, localAddress } from '../../cluster/addresses.js'
+import type { EtcdFlag, InheritedSettings } from '../../cluster/desired.js'
 import { bareHost, isIpAddress } from '../../cluster/member.js'
-import { withoutEndingSlashes } from '../../cluster/places.js'
+import { withoutTrailingSlashes } from '../../cluster/paths.js'
 import {
   coversLoopback,
   METRICS_PORT,
@@ -13,9 +13,9 @@ import {
   URL_FLAGS,
 } from '../flags/flags.js'
 import { resolveSettings, type Settings } from '../settings/settings.js'
-import { directoriesIn } from './found-start.js'
+import { directoryInputs } from './found-start.js'
 import { parseExecStart, parseUnit } from './parse-unit.js'
-import { ADDRESSES, INHERITED } from './unit.js'
+import { ADDRESSES_COMMENT, INHERITED_COMMENT } from './unit.js'
 
 /**
  * Returns the scheme, host, bare address and port of the first URL in a setting that is not on loopback, or
@@ -28,32 +28,35 @@ export const mainUrl = (flag: string, settings: Settings) => {
 }
 
 /** Returns the settings in a unit's command line. */
-export const settingsIn = (unitText: string): Settings =>
+export const settingsFromUnit = (unitText: string): Settings =>
   resolveSettings({ argv: parseExecStart(unitText) ?? [] })
 
 const serviceLines = (unitText: string) => parseUnit(unitText).filter(({ section }) => section === 'Service')
 
 /**
- * Returns a unit's settings and the inputs that would render it: directories, name, address, ports, user,
- * listeners, hardening, proxy. A directory, address or port not in this action's form is undefined.
+ * Returns a unit's settings and the inputs that would render it. A directory, address or port is undefined if
+ * it does not have the form that etcd-deploy writes.
  */
-export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)) => {
+export const inputsFromUnit = (unitText: string, settings = settingsFromUnit(unitText)) => {
   const lines = serviceLines(unitText)
   const line = (name: string): string | undefined => lines.findLast(({ key }) => key === name)?.value
   const client = mainUrl('advertise-client-urls', settings)
   // A member that has moved keeps its first advertised peer URL, which etcd no longer reads.
   const peer = mainUrl('listen-peer-urls', settings) ?? mainUrl('initial-advertise-peer-urls', settings)
-  const words = addressWordsIn(unitText)
+  const addressOptions = parseAddressOptions(unitText)
   return {
-    ...directoriesIn(settings),
-    ...metricsInputsFromSettings(settings, inUrl(localAddress({ ...words, address: client?.address ?? '' }))),
+    ...directoryInputs(settings),
+    ...metricsInputsFromSettings(
+      settings,
+      urlHost(localAddress({ ...addressOptions, address: client?.address ?? '' })),
+    ),
     settings,
     /** Its `listen=` and `peer=`, if they are not the defaults. */
-    words,
+    words: addressOptions,
     name: settings.get('name').value,
     address: client?.address,
     /** The value of `--wal-dir`. */
-    log: withoutEndingSlashes(settings.value('wal-dir')),
+    log: withoutTrailingSlashes(settings.value('wal-dir')),
     serviceUser: line('User') || 'root',
     clientPort: client?.port,
     peerPort: peer?.port,
@@ -63,19 +66,19 @@ export const inputsFromUnit = (unitText: string, settings = settingsIn(unitText)
   }
 }
 
-/** Returns the `listen=` and `peer=` that a comment in a unit of this action has. */
-const addressWordsIn = (unitText: string): Omit<Addressing, 'address'> => {
+/** Returns `listen=` and `peer=` from the comment that etcd-deploy writes into its units. */
+const parseAddressOptions = (unitText: string): Omit<Addressing, 'address'> => {
   const words =
     unitText
       .split('\n')
-      .find((line) => line.startsWith(ADDRESSES))
+      .find((line) => line.startsWith(ADDRESSES_COMMENT))
       ?.split(' ') ?? []
   const [listen, peers] = ['listen=', 'peer='].map((key) => {
     const addresses = words
       .find((word) => word.startsWith(key))
       ?.slice(key.length)
       .split('+', 16)
-    return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${inUrl(one)}`))
+    return addresses?.every((one) => /^[\w.:-]{1,253}$/.test(one) && URL.canParse(`https://${urlHost(one)}`))
       ? addresses
       : undefined
   })
@@ -87,8 +90,11 @@ const addressWordsIn = (unitText: string): Omit<Addressing, 'address'> => {
 
 /** Checks whether a unit has a member's address, with the same `listen=` and `peer=`. */
 export const hasAddressesOf = (unitText: string, member: Addressing): boolean => {
-  const { address, words } = inputsFromUnit(unitText)
-  return address === member.address && addressWords({ address, ...words }) === addressWords(member)
+  const { address, words: addressOptions } = inputsFromUnit(unitText)
+  return (
+    address === member.address &&
+    formatAddressOptions({ address, ...addressOptions }) === formatAddressOptions(member)
+  )
 }
 
 export type UnitInputs = ReturnType<typeof inputsFromUnit>
@@ -102,7 +108,7 @@ const metricsInputsFromSettings = (settings: Settings, host: string) => {
   const ports = urls.flatMap((url) => readMetricsUrl(url)?.port ?? [])
   const metricsPort = [METRICS_PORT, ...ports].find((port) => urls.some((url) => coversLoopback(url, port)))
   const metricsUrls = urls
-    // The action puts its own URL first by itself.
+    // etcd-deploy adds its own URL at the front, so that URL is not part of the input.
     .filter((url, index) => index > 0 || url !== metricsUrlAt(metricsPort))
     .map((url) => url.replace(`//${host}:`, `//${OWN_ADDRESS}:`))
   return { metricsPort, metricsUrls }
@@ -119,19 +125,19 @@ export const RESOURCE_SETTING =
 export const inheritFrom = (
   unitText: string,
   names: readonly string[],
-  settings = settingsIn(unitText),
-): Inherited => {
-  const { clientPort, peerPort, words } = inputsFromUnit(unitText, settings)
+  settings = settingsFromUnit(unitText),
+): InheritedSettings => {
+  const { clientPort, peerPort, words: addressOptions } = inputsFromUnit(unitText, settings)
   const host = mainUrl('advertise-client-urls', settings)?.host
   const flags = names.flatMap((name): readonly EtcdFlag[] => {
     const { value } = settings.get(name)
     return value === undefined ? [] : [{ name, value }]
   })
-  // What `listen=` and `peer=` have made is not the other tool's any more.
+  // URLs that come from `listen=` and `peer=` are not inherited from the other tool.
   const isReplaced = (flag: string): boolean =>
     flag === 'listen-peer-urls'
-      ? Object.keys(words).length > 0
-      : flag === 'listen-client-urls' && 'listen' in words
+      ? Object.keys(addressOptions).length > 0
+      : flag === 'listen-client-urls' && 'listen' in addressOptions
   const urls = URL_FLAGS.filter((name) => !isReplaced(name)).map((name) => {
     const port = name === 'listen-peer-urls' ? peerPort : clientPort
     const templates = settings
@@ -154,10 +160,10 @@ export const inheritFrom = (
  * Returns the flags, URLs and resource settings that a unit of this action has kept from another tool's unit.
  * A comment line in `unitText` names those flags. Undefined without that line.
  */
-export const inheritedIn = (unitText: string): Inherited | undefined => {
+export const inheritedFromUnit = (unitText: string): InheritedSettings | undefined => {
   const names = unitText
     .split('\n')
-    .find((line) => line.startsWith(INHERITED))
-    ?.slice(INHERITED.length)
+    .find((line) => line.startsWith(INHERITED_COMMENT))
+    ?.slice(INHERITED_COMMENT.length)
   return names === undefined ? undefined : inheritFrom(unitText, names.trim().split(' '))
 }

@@ -1,6 +1,6 @@
-/** Changes settings in the texts of another tool's member, and keeps the form in which they are written. */
+/** Edits the settings in an adopted member's unit and environment files, and keeps their original form. */
 import type { EtcdFlag, Layout } from '../../cluster/desired.js'
-import { isWithin, logDirectory } from '../../cluster/places.js'
+import { isWithin, logDirectory } from '../../cluster/paths.js'
 import { editConfigText } from '../settings/config-keys.js'
 import { variableForFlag } from '../settings/environment.js'
 import { parseUnit } from './parse-unit.js'
@@ -40,8 +40,8 @@ export const replaceFlagValues = (text: string, flags: readonly EtcdFlag[]): str
   }, text)
 
 /**
- * Returns an environment file in which etcdctl's certificate and key are these, if it names any. Some tools
- * name a client's pair there that only one host has.
+ * Replaces the paths of etcdctl's certificate and key in an environment file, if it sets them. Some tools
+ * point them at a client certificate that only one host has.
  */
 export const withEtcdctlPair = (
   text: string,
@@ -72,20 +72,20 @@ export const valuesInEffect = (unitText: string, name: string): readonly string[
   return values.slice(values.lastIndexOf('') + 1)
 }
 
-type DataPlaces = Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>
+type DataPaths = Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>
 
 const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/
 
 /** Checks whether a setting of [Unit] keeps a member from starting until it has data. */
-const requiresData = (layout: DataPlaces, key: string, value: string): boolean =>
+const requiresData = (layout: DataPaths, key: string, value: string): boolean =>
   PATH_CHECK.test(key) &&
-  [`${layout.dataDir}/member`, logDirectory(layout)].some((folder) => isWithin(value, folder))
+  [`${layout.dataDir}/member`, logDirectory(layout)].some((directory) => isWithin(value, directory))
 
 /**
  * Returns a unit without its checks for the member's data. A new member does not need them later either: its
  * settings say that the cluster exists, so it never bootstraps one.
  */
-export const withoutDataChecks = (unitText: string, layout: DataPlaces): string =>
+export const withoutDataChecks = (unitText: string, layout: DataPaths): string =>
   unitText
     .split('\n')
     .filter(
@@ -94,7 +94,7 @@ export const withoutDataChecks = (unitText: string, layout: DataPlaces): string 
     .join('\n')
 
 /** Returns the lines of a drop-in that lift these checks. An empty value resets all checks of its kind. */
-const linesLiftingDataChecks = (unitText: string, layout: DataPlaces): readonly string[] =>
+const linesLiftingDataChecks = (unitText: string, layout: DataPaths): readonly string[] =>
   ['Assert', 'Condition'].flatMap((kind) => {
     const all = parseUnit(unitText).filter(({ section, key }) => section === 'Unit' && key.startsWith(kind))
     const kept = all.filter(({ key, value }) => !requiresData(layout, key, value))
@@ -108,7 +108,7 @@ export interface FirstStart {
   readonly settings: string
 }
 
-const MARK = '# Written by etcd-deploy, which removes this file once the member has joined.'
+const JOIN_HEADING = '# Written by etcd-deploy, which removes this file once the member has joined.'
 
 /**
  * Returns the temporary drop-in and settings file that start a joining member with `flags` in place of the
@@ -120,12 +120,13 @@ export const renderFirstStart = (
     unitText,
     config,
     layout,
-  }: { unitText: string; layout?: DataPlaces; config?: { path: string; lines: string } | undefined },
+  }: { unitText: string; layout?: DataPaths; config?: { path: string; lines: string } | undefined },
   flags: readonly EtcdFlag[],
   settingsPath: string,
 ): FirstStart | undefined => {
   const lifted = layout ? linesLiftingDataChecks(unitText, layout) : []
-  const dropIn = (...lines: string[]): string => [MARK, ...lifted, '[Service]', ...lines, ''].join('\n')
+  const dropIn = (...lines: string[]): string =>
+    [JOIN_HEADING, ...lifted, '[Service]', ...lines, ''].join('\n')
   if (config === undefined) {
     const [line = ''] = valuesInEffect(unitText, 'ExecStart')
     // etcd exits if both a flag and its variable are set.
@@ -144,8 +145,8 @@ export const renderFirstStart = (
     dropIn: dropIn(
       `BindReadOnlyPaths=${settingsPath}:${config.path}`,
       'PermissionsStartOnly=no',
-      `ExecStartPre=/bin/grep -qxF "${MARK}" ${config.path}`,
+      `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${config.path}`,
     ),
-    settings: `${MARK}\n${changed}`,
+    settings: `${JOIN_HEADING}\n${changed}`,
   }
 }

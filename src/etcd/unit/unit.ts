@@ -1,7 +1,7 @@
-import { addressWords } from '../../cluster/addresses.js'
+import { formatAddressOptions } from '../../cluster/addresses.js'
 import type { Layout, Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
-import { logDirectory, toolPath, folderOf, UNIT_HEADING } from '../../cluster/places.js'
+import { logDirectory, toolPath, parentOf, UNIT_HEADING } from '../../cluster/paths.js'
 import { memberFlags, type FlagOptions, inheritedBy } from '../flags/flags.js'
 import { PROXY_VARIABLES } from '../settings/environment.js'
 import { execStart } from '../settings/settings.js'
@@ -37,7 +37,7 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
   const usesNoneOf = (...roots: string[]) =>
     !paths.some((path) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
   // etcd creates its first log next to the log's directory.
-  const log = (layout.isLogInWalDir && folderOf(layout.walDir)) || layout.walDir
+  const log = (layout.isLogInWalDir && parentOf(layout.walDir)) || layout.walDir
   const writable = [layout.dataDir, log].filter((path) => path !== '').map(quoteWord)
   // Only root may bind ports below 1024.
   const capability = Math.min(etcd.clientPort, etcd.peerPort) < 1024 ? 'CAP_NET_BIND_SERVICE' : ''
@@ -76,7 +76,8 @@ export const sandboxLines = ({ layout, etcd }: Desired): readonly string[] => {
 }
 
 /** The comment that names the flags which a member has from another tool's unit. */
-export const INHERITED = '# Taken over from another unit. These flags stay unless etcd-args sets them:'
+export const INHERITED_COMMENT =
+  '# Taken over from another unit. These flags stay unless etcd-args sets them:'
 
 /**
  * Returns the unit lines that a member keeps from another tool's unit, and a comment that names the flags it
@@ -85,12 +86,12 @@ export const INHERITED = '# Taken over from another unit. These flags stay unles
 const inheritedLines = (desired: Desired, member: Member): readonly string[] => {
   const inherited = inheritedBy(desired, member)
   return inherited
-    ? [...inherited.lines, [INHERITED, ...inherited.flags.map(({ name }) => name)].join(' ')]
+    ? [...inherited.lines, [INHERITED_COMMENT, ...inherited.flags.map(({ name }) => name)].join(' ')]
     : []
 }
 
-/** The comment with a member's `listen=` and `peer=`, which its flags do not tell from inherited URLs. */
-export const ADDRESSES = '# These addresses stay unless its line in hosts has others:'
+/** The comment that records `listen=` and `peer=`, which look like inherited URLs in the flags. */
+export const ADDRESSES_COMMENT = '# These addresses stay unless its line in hosts has others:'
 
 export const isOurUnit = (text: string): boolean => text.split('\n').includes(UNIT_HEADING)
 
@@ -121,7 +122,7 @@ export const renderUnit = (desired: Desired, member: Member, options: UnitOption
     ...(layout.serviceUser === 'root' ? [] : [`User=${layout.serviceUser}`, `Group=${layout.serviceUser}`]),
     `WorkingDirectory=${quotePath(layout.dataDir)}`,
     ...inheritedLines(desired, member),
-    ...(addressWords(member) === '' ? [] : [`${ADDRESSES} ${addressWords(member)}`]),
+    ...(formatAddressOptions(member) === '' ? [] : [`${ADDRESSES_COMMENT} ${formatAddressOptions(member)}`]),
     execStart.render(toolPath(layout, 'etcd'), memberFlags(desired, member, options)),
     'Restart=always',
     'RestartSec=15',

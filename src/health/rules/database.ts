@@ -1,4 +1,4 @@
-import { ANY_GAIN, isNearQuota, shortSize } from '../../cluster/sizes.js'
+import { MIN_DEFRAG_THRESHOLD, isNearQuota, shortSize } from '../../cluster/sizes.js'
 import { runOf } from '../../failure.js'
 import { findingAmong } from '../metrics.js'
 import { type CheckedMember, memberRule, type RuleInput } from '../rule.js'
@@ -104,8 +104,8 @@ export const FEW_FREE_PAGES = memberRule({
           ...(hasSpaceAlarm(input)
             ? { next: RECOVER, nextRun: runOf('defrag', { 'recover-space': 'true' }) }
             : {
-                next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${ANY_GAIN}`}`,
-                nextRun: runOf('defrag', meetsDefault ? {} : { 'defrag-threshold': ANY_GAIN }),
+                next: `run the defrag operation${meetsDefault ? '' : ` with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`}`,
+                nextRun: runOf('defrag', meetsDefault ? {} : { 'defrag-threshold': MIN_DEFRAG_THRESHOLD }),
               }),
         }
       },

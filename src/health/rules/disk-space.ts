@@ -1,5 +1,5 @@
 import { shell } from '../../advised-command.js'
-import { isWithin } from '../../cluster/places.js'
+import { isWithin } from '../../cluster/paths.js'
 import { shortSize } from '../../cluster/sizes.js'
 import { type NextStep, runOf } from '../../failure.js'
 import { count } from '../../text.js'

@@ -1,6 +1,6 @@
 import { hasPeerUrl } from '../../cluster/member.js'
 import type { ClusterAnswers, Expectations, MemberListed } from '../../cluster/status/answers.js'
-import { OLD_MEMBERS_STEP } from '../../cluster/status/raft-members.js'
+import { OUTDATED_LIST_STEP } from '../../cluster/status/raft-members.js'
 import { compareMinors, parseVersion } from '../../cluster/version.js'
 import { runOf } from '../../failure.js'
 import { type FindingCause, type HealthFinding, memberCause } from '../finding.js'
@@ -77,7 +77,7 @@ export const RAFT_MEMBERS = clusterRule({
   evaluate: (atOdds) =>
     atOdds.flatMap(({ member, works, says }): HealthFinding | [] => {
       const finding = { kind: 'raft', members: [member], ...memberCause(member, says) } as const
-      if (works === 'no') return { ...finding, severity: 'error', ...OLD_MEMBERS_STEP }
+      if (works === 'no') return { ...finding, severity: 'error', ...OUTDATED_LIST_STEP }
       const next = 'to prevent that, run deploy before you restart it'
       return works === 'until-restart'
         ? { ...finding, severity: 'warning', next, nextRun: runOf('deploy') }

@@ -1,7 +1,7 @@
 /** Reads and parses the rows of host/sh/inspect/host-signals.sh. */
 import type { EtcdFlag } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
-import { walFolder } from '../../cluster/places.js'
+import { walDirFlag } from '../../cluster/paths.js'
 import type { TurnMarker } from '../../cluster/roll/turn.js'
 import { exitReasonInJournal } from '../../etcd/exit-reason.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
@@ -59,7 +59,7 @@ export const inspectMemberHost = async (site: Site, files: RunFiles = {}): Promi
 const expectedPaths = ({ layout, discovery }: Site): readonly EtcdFlag[] => [
   { name: 'data-dir', value: discovery?.dataDir || layout.dataDir },
   ...(discovery?.config?.filter(({ name }) => /^(?:data|wal)-dir$|(?:cert|key|ca)-file$/.test(name)) ?? [
-    { name: 'wal-dir', value: walFolder(layout) },
+    { name: 'wal-dir', value: walDirFlag(layout) },
   ]),
 ]
 

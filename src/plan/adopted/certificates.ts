@@ -3,7 +3,7 @@
  * only if the run can sign them and they are due, or if an input asks for a change. CA files never change.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
-import type { PlacedFile } from '../../cluster/facts/files.js'
+import type { FileAtPath } from '../../cluster/facts/files.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { type CertificateFacts, certificatesIn, isSameCa, readCertificate } from '../../pki/certificate.js'
 import { formatName } from '../../pki/der.js'
@@ -18,8 +18,8 @@ import { orOwnLayout } from '../state/adopted.js'
 /** The key and certificate of the client port (`server`) or of the peer port. Both may be the same files. */
 interface FoundPair {
   readonly role: 'server' | 'peer'
-  readonly certificate: PlacedFile
-  readonly key: PlacedFile
+  readonly certificate: FileAtPath
+  readonly key: FileAtPath
   readonly leaf: CertificateFacts
   /** The CA file of its port. */
   readonly caPem: string
@@ -43,7 +43,7 @@ export interface AdoptedRenewal {
  * newly issued. Their old text stays, because the CA is the same.
  */
 export const withRenewedInPlace = (files: HostObserved['files']): HostObserved['files'] => {
-  const foreseen = (file: PlacedFile | undefined) => file && { ...file, names: '' }
+  const foreseen = (file: FileAtPath | undefined) => file && { ...file, names: '' }
   return {
     ...files,
     serverCertificate: foreseen(files.serverCertificate),

@@ -5,7 +5,7 @@
 import { type EtcdFlag, isGiven } from '../../cluster/desired.js'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
+import { parentOf, overridePaths, unitName } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { type DropInPlan, planDropIn, startAfterDropIn } from '../../etcd/drop-in/drop-in.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
@@ -41,7 +41,7 @@ const planAskedAndUnaskedDropIns = (
 ) => {
   const { layout, release, etcd } = desired
   const start = startOf(host)
-  const present = { folder: folderOf(overridePaths(layout).dropIn), runs, orElse: orOwnLayout(host) }
+  const present = { folder: parentOf(overridePaths(layout).dropIn), runs, orElse: orOwnLayout(host) }
   const metricsUrls = () =>
     memberFlags(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value
   const asked = planDropIn(start, {
@@ -97,7 +97,7 @@ export const settingsAfterRun = (
   const running = runningSettings(host)
   if (files === undefined && running !== undefined) return running.known
   const start = startOf(host)
-  const folder = folderOf(overridePaths(desired.layout).dropIn)
+  const folder = parentOf(overridePaths(desired.layout).dropIn)
   return foreignSettings(files ? startAfterDropIn(start, folder, files) : start).all.map(
     ({ name, value = '' }) => ({
       name,

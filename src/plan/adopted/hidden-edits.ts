@@ -4,7 +4,7 @@
  */
 import { shell } from '../../advised-command.js'
 import type { Observed } from '../../cluster/observed.js'
-import { folderOf, overridePaths } from '../../cluster/places.js'
+import { parentOf, overridePaths } from '../../cluster/paths.js'
 import { planDropIn } from '../../etcd/drop-in/drop-in.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { type AdoptedMember, isAdopted, startOf } from '../state/adopted.js'
@@ -23,7 +23,7 @@ const hiddenEditFindings = (host: AdoptedMember, { cluster }: Observed): readonl
   if (host.adopted.override.unitText === undefined || host.unconfirmed || runs === '') return []
   const { dropIn } = overridePaths(host.adopted.layout)
   const { changes, findings, unmet } = planDropIn(startOf(host), {
-    folder: folderOf(dropIn),
+    folder: parentOf(dropIn),
     runs,
     version: runs,
   })

@@ -2,10 +2,10 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { folderOf, overridePaths, unitName } from '../../cluster/places.js'
+import { parentOf, overridePaths, unitName } from '../../cluster/paths.js'
 import { isDowngrade } from '../../cluster/version.js'
 import type { DropInPlan } from '../../etcd/drop-in/drop-in.js'
-import { foreignSettings, startLine } from '../../etcd/unit/foreign-start.js'
+import { foreignSettings, parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
 import { giveToRootAdvice } from '../checks/ownership-advice.js'
@@ -73,7 +73,7 @@ export const layoutFindings = (desired: Desired, host: AdoptedMember): readonly 
 
 export const adoptedUnitWarnings = (desired: Desired, host: AdoptedMember): readonly string[] => {
   const { layout } = host.adopted
-  const theirBinDir = folderOf(host.adopted.program.path)
+  const theirBinDir = parentOf(host.adopted.program.path)
   const { binDir = theirBinDir, caDir = layout.caDir } = desired.givenLayout ?? {}
   const settings = foreignSettings(startOf(host))
   const [sandbox, guard, move] = fitsOwnLayout(host)
@@ -119,7 +119,7 @@ const ownerNote = (host: AdoptedMember): string => {
   const other = /^(?:\/usr)?\/lib\//.test(path) ? 'a package' : 'another tool'
   const tool = TOOLS.find(([, trace]) => trace.test(text))?.[0] ?? other
   const changes =
-    startLine(startOf(host).units).program === ''
+    parseStartLine(startOf(host).units).program === ''
       ? 'it starts etcd through a script, so no drop-in can apply version or etcd-args'
       : 'version and etcd-args go into a drop-in, which outlasts a rewrite of that unit'
   return `${path} appears to be managed by ${tool}, and is left unchanged; ${changes}`

@@ -65,15 +65,15 @@ const conflictingEtcdFindings = (
 
 const contentFindings = (desired: Desired, host: HostObserved): readonly HostFinding[] => {
   const marker = host.bootstrapMarker
-  // A first start of ours that failed early leaves files without a log behind.
-  const ours = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
-  if (host.hasMemberData || ours) return []
+  // If a first start by etcd-deploy failed early, it left files but no WAL.
+  const hasOurMarker = marker !== undefined && sameMarker(marker, bootstrapMarker(desired))
+  if (host.hasMemberData || hasOurMarker) return []
   const { dataDir, walDir } = desired.layout
-  const places = [
+  const directories = [
     { input: 'data-dir', path: dataDir, fact: host.dataDir },
     { input: 'wal-dir', path: walDir, fact: host.walDir },
   ]
-  return places
+  return directories
     .filter(({ fact }) => fact?.empty === false)
     .map(({ input, path, fact }) => ({
       kind: 'directory-not-empty',
@@ -117,36 +117,35 @@ const portFindings = ({ etcd }: Desired, { listeners, service }: HostObserved): 
     })),
   ]
   return listeners.flatMap(({ port, pid, command }) => {
-    const ours = ports.find((needed) => needed.port === port)
-    const own = service.mainPid !== 0 && pid === service.mainPid
-    if (ours === undefined || own) return []
+    const conflict = ports.find((needed) => needed.port === port)
+    const isOwnService = service.mainPid !== 0 && pid === service.mainPid
+    if (conflict === undefined || isOwnService) return []
     const who = pid === 0 ? 'an unknown process' : `${command || 'a process'} (pid ${pid})`
-    return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: ours.next }]
+    return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: conflict.next }]
   })
 }
 
 export interface BootstrapOptions {
   readonly now: Date
   readonly kind: 'fresh' | 'unfinished'
-  /** The inputs with the generated token in place of `NEW_TOKEN`. Only units, which are not shown, use it. */
+  /** The inputs with the generated token instead of `NEW_TOKEN`. Only units, which are not shown, use it. */
   readonly withRealToken: Desired
 }
 
 /**
- * Plans a new cluster, or the rest of an interrupted bootstrap; refuses if the hosts are not ready. Once the
- * members have formed a cluster, it accepts writes. So running members are then left as they are, and only
- * missing ones are started.
+ * Plans a new cluster, or the rest of an interrupted bootstrap. Refuses if the hosts are not ready. Members
+ * that have formed a cluster accept writes, so the plan leaves them running and starts only the missing ones.
  */
 export const planBootstrap = (
   desired: Desired,
   observed: Observed,
   { now, kind, withRealToken }: BootstrapOptions,
 ): Plan => {
-  const begun = hasFormedCluster(desired, observed)
+  const isFormed = hasFormedCluster(desired, observed)
   const hosts = desired.members.map((member): FirstStartHost => {
     const host = hostOf(observed, member)
     const unit = unitForFirstStart(desired, member, host)
-    const phase = begun && host.process !== undefined ? 'formed' : 'starting'
+    const phase = isFormed && host.process !== undefined ? 'formed' : 'starting'
     return { member, host, differences: differencesOf(desired, member, host, { phase, unit, now }) }
   })
   const differences = hosts.flatMap((host) =>

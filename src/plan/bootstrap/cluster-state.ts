@@ -29,10 +29,10 @@ export const refusalOfClusterState = (
         )
       : undefined
   }
-  const there = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished'
+  const actualState = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished'
   if (etcd.clusterState === 'existing') {
     return refuse(
-      `cluster-state is existing, but ${there}`,
+      `cluster-state is existing, but ${actualState}`,
       'set cluster-state to auto to bootstrap, or check hosts',
     )
   }
@@ -44,7 +44,7 @@ export const refusalOfClusterState = (
         `run the restore operation to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${visibleLine(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`,
       )
     : refuse(
-        `expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`,
+        `expect-cluster-id is set to cluster ${health.expectClusterId}, but ${actualState}`,
         'leave expect-cluster-id out to bootstrap, or check hosts',
       )
 }

@@ -2,7 +2,7 @@ import { type Desired, KEPT_INPUTS, type Layout } from '../../cluster/desired.js
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { logDirectory, unitName } from '../../cluster/places.js'
+import { logDirectory, unitName } from '../../cluster/paths.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { runningSettings, type Settings, unitSettings } from '../../etcd/settings/settings.js'
 import { unitRequiresWal } from '../../etcd/unit/unit.js'
@@ -49,7 +49,7 @@ export interface Evidence {
   /** Advice in one clause; absent if it depends on the other hosts. */
   readonly next?: string | undefined
   readonly advice?: Finding['advice'] | undefined
-  /** The kind of its finding, if more is known than `FINDING_KINDS` says. */
+  /** Overrides the finding kind in `FINDING_KINDS` with a more specific one. */
   readonly findingKind?: KindWithoutRun
 }
 
@@ -65,13 +65,13 @@ export const FINDING_KINDS: Readonly<Record<Evidence['kind'], KindWithoutRun>> =
   foreign: 'other-etcd',
 }
 
-/** Checks whether a host has a unit of ours that is disabled and has no data, as a removal leaves it. */
+/** Checks whether a host has a disabled etcd-deploy unit and no data, as after its member was removed. */
 export const hasRetiredUnit = (host: HostObserved): boolean =>
   managerOf(host) === 'etcd-deploy' && host.service.unitFileState === 'disabled' && !holdsDataOfUnit(host)
 
 /**
- * Returns the desired layout with the data and WAL directories from a host's unit; unchanged if that unit is
- * not ours.
+ * Returns the desired layout with the data and WAL directories from a host's unit. Returns it unchanged if
+ * etcd-deploy did not write that unit.
  */
 export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
   const present = presentMemberOn({}, host)
@@ -81,7 +81,7 @@ export const layoutInUnit = (desired: Desired, host: HostObserved): Layout => {
 }
 
 /** Classifies a member's host by its traces of etcd: data, marker, unit, processes and peer port. */
-export const evidenceOf = (desired: Desired, observed: Observed, member: Member): Evidence => {
+export const classifyHost = (desired: Desired, observed: Observed, member: Member): Evidence => {
   const host = hostOf(observed, member)
   const { dataDir } = desired.layout
   const marker = host.bootstrapMarker
@@ -96,10 +96,10 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
     if (marker === undefined) return evidence('member', `holds the data of an etcd member in ${dataDir}`)
     if (hasOurMarker)
       return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`)
-    const asked = describeMarker(marker)
+    const markerInputs = describeMarker(marker)
     return evidence(
       'other-bootstrap',
-      `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`,
+      `holds data in ${dataDir} from an unfinished bootstrap that was started with ${markerInputs}`,
     )
   }
   const { process, adopted } = host
@@ -124,8 +124,8 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
   // Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
   const { cluster } = observed
   const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !listedAt(cluster, member.peerUrl)
-  const gone = hasLeft ? undefined : describeLostLog(desired, member, host)
-  if (gone !== undefined) return evidence('lost', gone)
+  const lostLog = hasLeft ? undefined : describeLostLog(desired, member, host)
+  if (lostLog !== undefined) return evidence('lost', lostLog)
   const etcd =
     runningOtherEtcds(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(conflictsWithMember) ??
     (hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
@@ -136,9 +136,8 @@ export const evidenceOf = (desired: Desired, observed: Observed, member: Member)
 }
 
 /**
- * Returns a clause that says that a member has lost its WAL. Undefined unless its unit uses the requested
- * directories and requires a WAL, and neither the member nor a conflicting etcd runs. Call it only for a host
- * without data.
+ * Describes a member that has lost its WAL: its unit uses the requested directories and requires a WAL, and
+ * neither the member nor a conflicting etcd runs. Call this only for a host without data.
  */
 const describeLostLog = (desired: Desired, member: Member, host: HostObserved): string | undefined => {
   const { service, process } = host
@@ -162,20 +161,20 @@ const serviceWithDataElsewhere = (
   hasOurMarker: boolean,
 ): UnexpectedEtcd | undefined => {
   const service = unitName(desired.layout)
-  const place = (): string => currentMemberOn(host)?.dataDir || 'its default directory'
+  const describeDataDir = (): string => currentMemberOn(host)?.dataDir || 'its default directory'
   if (
     host.process !== undefined &&
     !(hasOurMarker && usesRequestedDirectories(desired, member, runningSettings(host)))
   ) {
     return {
-      clause: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
+      clause: `runs ${service} (pid ${host.process.pid}) with data in ${describeDataDir()}`,
       next: adviceOnSameServiceName(desired, member, host),
     }
   }
   const settings = unitSettings(host)
   if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
     return {
-      clause: `has a unit ${service} that keeps its data in ${place()}`,
+      clause: `has a unit ${service} that keeps its data in ${describeDataDir()}`,
       next: adviceOnSameServiceName(desired, member, host),
     }
   }
@@ -183,25 +182,25 @@ const serviceWithDataElsewhere = (
 }
 
 /**
- * Describes the etcds on a member's host that conflict with the member but do not run: units, static pods and
- * data. Undefined if there are none. Each may be all that is left of the intended cluster. `others` lists the
- * candidates, and may add running ones.
+ * Describes the stopped etcd installations (units, static pods and data) that conflict with a member on its
+ * host. Any of them may be all that is left of the intended cluster. A caller can pass its own `findOthers`
+ * to include running ones.
  */
-export const dormantEvidence = (
+export const stoppedEtcdEvidence = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  others: typeof othersBeforeBootstrap = dormantOthers,
+  findOthers: typeof othersBeforeBootstrap = dormantOthers,
 ): Evidence | undefined => {
-  const found = others(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
-  const [first] = found
+  const conflicts = findOthers(desired, member, hostOf(observed, member)).filter(conflictsWithMember)
+  const [first] = conflicts
   return first === undefined
     ? undefined
     : {
         member: member.name,
         kind: 'foreign',
         next: first.next,
-        clause: found.map(({ clause }) => clause).join('; and '),
+        clause: conflicts.map(({ clause }) => clause).join('; and '),
       }
 }
 
@@ -240,7 +239,7 @@ const usesRequestedDirectories = (
   const wanted = memberFlags(desired, member)
   return ['data-dir', 'wal-dir'].every((flag) => {
     const { value = '', from } = settings.get(flag)
-    const asked = wanted.find(({ name }) => name === flag)?.value ?? ''
-    return (from === 'flag' || from === 'default') && value === asked
+    const requested = wanted.find(({ name }) => name === flag)?.value ?? ''
+    return (from === 'flag' || from === 'default') && value === requested
   })
 }

@@ -3,7 +3,7 @@ import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { walFolder } from '../../cluster/places.js'
+import { walDirFlag } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { count } from '../../text.js'
 import { differentCaCause } from '../change/quorum.js'
@@ -15,10 +15,11 @@ import { holdsDataOfUnit } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
 import { type Survivors, findSurvivors } from '../state/survivors.js'
-import { type Evidence, layoutInUnit, dormantEvidence, evidenceOf, FINDING_KINDS } from './evidence.js'
+import { type Evidence, layoutInUnit, stoppedEtcdEvidence, classifyHost, FINDING_KINDS } from './evidence.js'
+/** Decides from the evidence of all hosts whether a cluster exists, may be bootstrapped, or has lost data. */
 
 /** The share of hosts that still have usable data. */
-type Remaining = 'none' | 'minority' | 'quorum'
+type RemainingData = 'none' | 'minority' | 'quorum'
 
 interface HostState {
   readonly evidence: Evidence
@@ -28,7 +29,7 @@ interface HostState {
   /** The reason why this host's data cannot count toward the quorum; undefined if it can, or has none. */
   readonly unusable: UnusableData | undefined
   /** True if its service has a process, which may be about to create its log. */
-  readonly runs: boolean
+  readonly isRunning: boolean
 }
 
 interface UnusableData {
@@ -48,7 +49,7 @@ export const reportLostMembers = (
   evidence: readonly Evidence[],
 ): { readonly summary: string; readonly findings: readonly Finding[] } | undefined => {
   const { cluster } = observed
-  const standing = cluster === undefined ? findSurvivors(desired, observed) : undefined
+  const survivors = cluster === undefined ? findSurvivors(desired, observed) : undefined
   const all = evidence.flatMap((entry): readonly HostState[] => {
     const member = desired.members.find(({ name }) => name === entry.member)
     const listed = cluster && member && listedAt(cluster, member.peerUrl)
@@ -58,30 +59,30 @@ export const reportLostMembers = (
     const host = hostOf(observed, member)
     const [deleted] = gone ? [] : deletedDataFindings(desired, observed, host)
     const unusable =
-      whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing) ??
+      whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
       (deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next })
     return [
       {
         evidence: entry,
         member,
         listed,
-        runs: host.process !== undefined,
+        isRunning: host.process !== undefined,
         lost: gone || empty,
         unusable,
       },
     ]
   })
-  const holds = ({ evidence: { kind } }: HostState): boolean => kind === 'member' || kind === 'started'
+  const holdsData = ({ evidence: { kind } }: HostState): boolean => kind === 'member' || kind === 'started'
   // A cluster that answers knows its members. Other hosts have no part in its quorum.
   const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined)
-  if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holds(host))) return undefined
-  const held = hosts.filter((host) => holds(host) && host.unusable === undefined).length
-  const quorum = standing?.quorum ?? quorumOf(hosts.length)
-  const remaining: Remaining = held === 0 ? 'none' : held < quorum ? 'minority' : 'quorum'
+  if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holdsData(host))) return undefined
+  const usableCount = hosts.filter((host) => holdsData(host) && host.unusable === undefined).length
+  const quorum = survivors?.quorum ?? quorumOf(hosts.length)
+  const remaining: RemainingData = usableCount === 0 ? 'none' : usableCount < quorum ? 'minority' : 'quorum'
   return {
-    summary: SUMMARY[remaining](hosts.length - held, held, quorum),
+    summary: SUMMARY[remaining](hosts.length - usableCount, usableCount, quorum),
     findings: all
-      .filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holds(host))
+      .filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holdsData(host))
       .map((host) => ({
         kind: host.unusable?.kind ?? FINDING_KINDS[host.evidence.kind],
         about: aboutMembers(host.evidence.member),
@@ -94,7 +95,7 @@ export const reportLostMembers = (
   }
 }
 
-const SUMMARY: Readonly<Record<Remaining, (lost: number, held: number, quorum: number) => string>> = {
+const SUMMARY: Readonly<Record<RemainingData, (lost: number, held: number, quorum: number) => string>> = {
   none: () =>
     'the cluster existed before, but no host has its data; no new cluster is bootstrapped in its place',
   minority: (lost, held, quorum) =>
@@ -114,9 +115,9 @@ const membershipClause = (cluster: Observed['cluster'], { listed }: HostState): 
 }
 
 const adviceToHostWithoutData = (
-  remaining: Remaining,
+  remaining: RemainingData,
   { layout }: Desired,
-  { evidence, listed, runs }: HostState,
+  { evidence, listed, isRunning }: HostState,
 ): string => {
   const { serviceName } = layout
   if (evidence.kind === 'unlinked') {
@@ -124,33 +125,34 @@ const adviceToHostWithoutData = (
       ? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run ${shell`systemctl stop ${serviceName}`} there, and run again: the member is replaced`
       : 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/restore.md'
   }
-  if (runs) return 'leave it running and check its journal: it may be about to create its log; then run again'
+  if (isRunning)
+    return 'leave it running and check its journal: it may be about to create its log; then run again'
   const mayBeNew = evidence.kind !== 'lost' && listed === undefined
-  const back = `bring its disk back (is it mounted?) and run ${shell`systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
+  const restoreDisk = `bring its disk back (is it mounted?) and run ${shell`systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`
   if (remaining === 'none') {
-    return `${back}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
+    return `${restoreDisk}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`
   }
   return remaining === 'minority'
-    ? `${back}; if it is permanently lost, see docs/lost-quorum.md`
-    : `${back}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`
+    ? `${restoreDisk}; if it is permanently lost, see docs/lost-quorum.md`
+    : `${restoreDisk}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`
 }
 
 const adviceToHostWithData = (
-  remaining: Remaining,
+  remaining: RemainingData,
   { layout }: Desired,
-  { runs, unusable }: HostState,
+  { isRunning, unusable }: HostState,
 ): string => {
   const keep = `keep ${layout.dataDir} as it is`
   if (unusable?.next !== undefined) return `${keep}, and ${unusable.next}`
   if (remaining !== 'quorum' || unusable !== undefined)
     return `${keep}: it may be the only copy of what was written`
-  return runs ? 'no action is needed there' : `run ${shell`systemctl start ${layout.serviceName}`} there`
+  return isRunning ? 'no action is needed there' : `run ${shell`systemctl start ${layout.serviceName}`} there`
 }
 
 const whyDataIsUnusable = (
   { member, hasMemberData, dataOf, damaged }: HostObserved,
   clusterId: string | undefined,
-  standing: Survivors | undefined,
+  survivors: Survivors | undefined,
 ): UnusableData | undefined => {
   if (!hasMemberData) return undefined
   if (damaged !== undefined) return { kind: 'data-damaged', clause: `holds damaged data (${damaged})` }
@@ -159,8 +161,8 @@ const whyDataIsUnusable = (
     const clause = `holds data of a different cluster, ${clusterNamed(dataOf.clusterId)}`
     return { kind: 'data-of-other-cluster', clause, next: 'leave its host out of hosts' }
   }
-  const counts = standing?.holders.some((entry) => entry.member === member) ?? true
-  return counts || standing?.unread.includes(member) === true
+  const isVoter = survivors?.holders.some((entry) => entry.member === member) ?? true
+  return isVoter || survivors?.unread.includes(member) === true
     ? undefined
     : { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` }
 }
@@ -176,48 +178,44 @@ export type Situation =
   | { readonly kind: 'fresh' | 'unfinished' | 'existing'; readonly evidence: readonly Evidence[] }
   | { readonly kind: 'mixed'; readonly summary: string; readonly findings: readonly Finding[] }
 
-/**
- * Classifies the hosts as a whole: without a cluster (`fresh`), in an `unfinished` bootstrap, with an
- * `existing` cluster, or in a contradictory state (`mixed`), which comes with findings. Only the first two
- * can lead to a bootstrap.
- */
-export const judgeSituation = (desired: Desired, observed: Observed): Situation => {
-  const evidence = desired.members.map((member) => evidenceOf(desired, observed, member))
+/** Classifies the hosts as a whole. Only `fresh` and `unfinished` can lead to a bootstrap. */
+export const classifySituation = (desired: Desired, observed: Observed): Situation => {
+  const evidence = desired.members.map((member) => classifyHost(desired, observed, member))
   const every = (...kinds: readonly Evidence['kind'][]) => evidence.every(({ kind }) => kinds.includes(kind))
   const some = (kind: Evidence['kind']) => evidence.some((entry) => entry.kind === kind)
-  // If no cluster answers, any advice may end in a bootstrap, so its stricter rule applies.
-  const others = observed.cluster === undefined ? othersBeforeBootstrap : undefined
-  const all = withDormantEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], others)
+  // If no cluster answers, any advice may lead to a bootstrap, so use its stricter search for other etcds.
+  const findOthers = observed.cluster === undefined ? othersBeforeBootstrap : undefined
+  const fullEvidence = withStoppedEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], findOthers)
 
   if (observed.cluster?.elsewhere?.length) {
     return mixedSituation(
       'the hosts belong to several clusters',
-      withMembership(desired, observed, all),
+      withMembership(desired, observed, fullEvidence),
       SEVERAL_CLUSTERS_ADVICE,
     )
   }
-  // No member can be lost if there was never a cluster, or only the start of one.
+  // No member can be lost if there was never a cluster, or only an unfinished bootstrap.
   const lost =
     every('bare', 'marked') || every('started', 'marked')
       ? undefined
-      : reportLostMembers(desired, observed, all)
+      : reportLostMembers(desired, observed, fullEvidence)
   if (lost !== undefined) return { kind: 'mixed', ...lost }
   if (every('bare', 'marked')) {
     if (observed.cluster !== undefined) return { kind: 'existing', evidence }
     // A marked host was checked for other etcds before it got its marker.
-    const found = withDormantEtcds(desired, observed, evidence, ['bare'], othersBeforeBootstrap)
-    return found === evidence
+    const withOthers = withStoppedEtcds(desired, observed, evidence, ['bare'], othersBeforeBootstrap)
+    return withOthers === evidence
       ? { kind: 'fresh', evidence }
-      : mixedSituation(OTHER_ETCD_SUMMARY, found, OTHER_ETCD_ADVICE)
+      : mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE)
   }
   if (every('started', 'marked')) {
     const lost = lostDataDespiteMarker(desired, observed, evidence)
     return lost ?? { kind: 'unfinished', evidence }
   }
   if (every('member', 'started')) return { kind: 'existing', evidence }
-  // The data directory that was asked for is not the one the members use: a difference like any other.
+  // The members use another data directory than the requested one. That is planned as an ordinary difference.
   if (every('bare', 'marked', 'foreign') && observed.cluster) return { kind: 'existing', evidence }
-  const unfit = unfitNewHosts(desired, observed, all)
+  const unfit = checkNewHostsCanJoin(desired, observed, fullEvidence)
   if (unfit !== undefined) return unfit
   if (some('other-bootstrap') && !some('member')) {
     return mixedSituation(
@@ -229,17 +227,17 @@ export const judgeSituation = (desired: Desired, observed: Observed): Situation 
   return some('member') || some('started') || some('other-bootstrap')
     ? mixedSituation(
         'some hosts hold etcd data and others do not belong to the same cluster',
-        withMembership(desired, observed, all),
+        withMembership(desired, observed, fullEvidence),
         ADVICE,
       )
-    : mixedSituation(OTHER_ETCD_SUMMARY, all, OTHER_ETCD_ADVICE)
+    : mixedSituation(OTHER_ETCD_SUMMARY, fullEvidence, OTHER_ETCD_ADVICE)
 }
 
 /**
  * Returns a `mixed` situation if data, a marker or another etcd keeps new hosts from joining a running
  * cluster. Undefined if no cluster answers, or the host of a listed member has a problem too.
  */
-const unfitNewHosts = (
+const checkNewHostsCanJoin = (
   desired: Desired,
   observed: Observed,
   evidence: readonly Evidence[],
@@ -274,39 +272,38 @@ const unfitNewHosts = (
 }
 
 const adviceOnFormerMember = (layout: Desired['layout']): string => {
-  const folders = [`${layout.dataDir}/member`, walFolder(layout)].filter((path) => path !== '')
-  // With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
-  const setAside = inSequence(
+  const directories = [`${layout.dataDir}/member`, walDirFlag(layout)].filter((path) => path !== '')
+  // A directory with this name is old data, which `snapshots` lists and `restore-from` accepts.
+  const moveAside = inSequence(
     shell`systemctl disable --now ${layout.serviceName}`,
     shell`old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)`,
-    ...folders.map((path) => shell`mv ${path} ${path}.$old`),
+    ...directories.map((path) => shell`mv ${path} ${path}.$old`),
   )
-  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${setAside}`
+  return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${moveAside}`
 }
 
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts'
 
 /**
- * Marks each host's entry in `evidence` as `foreign` (another etcd is in the way) if its kind is in `kinds`
- * and the host has a conflicting stopped etcd. A new, empty member would take that etcd's place. Returns the
- * same array if nothing is marked.
+ * Changes a host's evidence to `foreign` if its kind is in `kinds` and the host has a conflicting stopped
+ * etcd, whose place a new, empty member would take. Returns the same array if nothing changes.
  */
-const withDormantEtcds = (
+const withStoppedEtcds = (
   desired: Desired,
   observed: Observed,
   evidence: readonly Evidence[],
   kinds: readonly Evidence['kind'][],
-  others?: typeof othersBeforeBootstrap,
+  findOthers?: typeof othersBeforeBootstrap,
 ): readonly Evidence[] => {
-  const found = evidence.map((entry) => {
+  const updated = evidence.map((entry) => {
     const member = desired.members.find(({ name }) => name === entry.member)
-    const rest =
+    const stopped =
       member === undefined || !kinds.includes(entry.kind)
         ? undefined
-        : dormantEvidence(desired, observed, member, others)
-    return rest === undefined ? entry : { ...rest, clause: `${entry.clause}; and ${rest.clause}` }
+        : stoppedEtcdEvidence(desired, observed, member, findOthers)
+    return stopped === undefined ? entry : { ...stopped, clause: `${entry.clause}; and ${stopped.clause}` }
   })
-  return found.some((entry, index) => entry !== evidence[index]) ? found : evidence
+  return updated.some((entry, index) => entry !== evidence[index]) ? updated : evidence
 }
 
 /**

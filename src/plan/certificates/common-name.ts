@@ -11,13 +11,13 @@ import { memberFlags } from '../../etcd/flags/flags.js'
 import {
   admitsName,
   ALLOWED_CN,
-  allowing,
+  allowedCnValue,
   canBeAllowed,
   clientsNamed,
   commonNameIn,
   NAME_LISTS_SINCE,
-  PASSES_FOR_MEMBER,
-  singlesOut,
+  IMPERSONATES_MEMBER,
+  admitsNameExplicitly,
   takesNameList,
 } from '../../etcd/settings/peer-names.js'
 import { runningSettings, unitSettings } from '../../etcd/settings/settings.js'
@@ -94,7 +94,7 @@ export const nextNameStep = (asked: Desired, { hosts, cluster }: Observed): Name
   // A name that is turned away already is not let in for the sake of a step.
   const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted)
   const meanwhile = (...names: readonly string[]): string =>
-    atEnd === '' || inForce.length === 0 ? '' : allowing([...atEnd.split(','), ...inUse, ...names])
+    atEnd === '' || inForce.length === 0 ? '' : allowedCnValue([...atEnd.split(','), ...inUse, ...names])
   if (isAdmitted(commonNameIn(asked.certificates.subject))) {
     const isReached = inUse.every((name) => admitsName(atEnd, name))
     return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) }
@@ -248,12 +248,12 @@ export const clientNameFindings = (desired: Desired, { hosts }: Observed): reado
   const asked = desired.layouts ? lastFlag(desired.etcd.args, ALLOWED_CN) : allowedBy(desired)
   const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)]
   const taken = [...members.map(peerNameOn), ...when(!desired.layouts, commonNameIn(subject))].filter(
-    (name = '') => limits.some((allowed) => singlesOut(allowed, name)),
+    (name = '') => limits.some((allowed) => admitsNameExplicitly(allowed, name)),
   )
   return clientsNamed(clients, taken).map(({ name }) => ({
     kind: 'client-named-like-members',
     about: aboutInput('client-certificates'),
-    problem: `${name} ${PASSES_FOR_MEMBER}`,
+    problem: `${name} ${IMPERSONATES_MEMBER}`,
     next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
     setsFlags: [ALLOWED_CN],
   }))

@@ -1,7 +1,7 @@
 import type { Desired } from '../../cluster/desired.js'
-import type { FileFact, PlacedFile } from '../../cluster/facts/files.js'
+import type { FileFact, FileAtPath } from '../../cluster/facts/files.js'
 import { canonicalAddress, type Member } from '../../cluster/member.js'
-import { tlsFilePaths } from '../../cluster/places.js'
+import { tlsFilePaths } from '../../cluster/paths.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { formatName, sameName } from '../../pki/der.js'
 import { memberCertificateRequest } from '../../pki/issue.js'
@@ -11,7 +11,7 @@ import { when } from '../findings.js'
  * A certificate that an earlier step of the run will issue. The planner has no key to sign one. So its text
  * is the certificate of its issuer, which stands in for it in questions of trust.
  */
-interface ForeseenCertificate extends PlacedFile {
+interface ForeseenCertificate extends FileAtPath {
   /** Its names and addresses. Only these and the subject can differ between the steps of one run. */
   readonly names: string
   readonly subject: Subject

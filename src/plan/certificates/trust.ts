@@ -1,6 +1,6 @@
 import { layoutOf } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { tlsFilePaths } from '../../cluster/places.js'
+import { tlsFilePaths } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { writeBundle } from '../../pki/ca-bundle.js'
 import { type CertificateFacts, isSameCa } from '../../pki/certificate.js'

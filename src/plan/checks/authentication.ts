@@ -5,12 +5,12 @@ import type { Observed } from '../../cluster/observed.js'
 import {
   authenticationAdvice,
   authenticationRefusal,
-  CANNOT_BE_JUDGED,
+  CANNOT_BE_CHECKED,
   isLockedOut,
 } from '../../cluster/status/answers.js'
 import { isOnValue } from '../../etcd/flags/catalogue.js'
 import { serviceSettings } from '../../etcd/settings/settings.js'
-import { namesUsersByCertificate } from '../../etcd/settings/tls.js'
+import { hasClientCertAuth } from '../../etcd/settings/tls.js'
 import { blocked } from '../blocked.js'
 import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
@@ -61,7 +61,7 @@ export const refusalOfLockedOut = (observed: Observed, renews: boolean): Plan | 
     .map(({ reason }) => authenticationRefusal(reason)?.cause)
   return causes.every((cause) => renews && cause === 'no-user')
     ? undefined
-    : blocked(CANNOT_BE_JUDGED, {
+    : blocked(CANNOT_BE_CHECKED, {
         findings: authenticationFindings(observed, 'check and change the cluster'),
       })
 }
@@ -75,7 +75,7 @@ export const ignoresCertificateNames = (host: HostObserved): boolean => {
 
 /** Warns of what clients will notice if `etcd-args` brings `--client-cert-auth` to another tool's members. */
 export const certificateNameWarnings = ({ etcd }: Desired, { hosts }: Observed): readonly string[] =>
-  namesUsersByCertificate(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
+  hasClientCertAuth(etcd.args) && hosts.some((host) => host.adopted && ignoresCertificateNames(host))
     ? [
         'with --client-cert-auth and authentication, the JSON gateway, which Patroni and APISIX use, rejects every client whose certificate has a name (CN); first give those a certificate from client-certificates with login=password',
         "with --client-cert-auth and authentication, a gRPC client with a password may be denied until it restarts, and the members' name (CN) must not be an etcd user, because the JSON gateway lends it to certificates without one (docs/authentication.md)",

@@ -10,7 +10,7 @@ import type { ExposedFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
-import { folderOf, hasForeignDirectories } from '../../cluster/places.js'
+import { parentOf, hasForeignDirectories } from '../../cluster/paths.js'
 import { isNearQuota, NEAR_QUOTA_ADVICE, shortSize } from '../../cluster/sizes.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { archOfMachine } from '../../etcd/releases/release.js'
@@ -247,7 +247,7 @@ const sharedCaFileCheck: Check = {
   name: 'CA file of Kubernetes',
   stops: ['bootstrap', 'restart'],
   find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
-    const theirs = kubernetesCertificates.find((path) => folderOf(path) === layout.caDir)
+    const theirs = kubernetesCertificates.find((path) => parentOf(path) === layout.caDir)
     if (theirs === undefined || layout.adopted || !files.ca || certificates.caPem === '') return []
     const [present, wanted] = [files.ca.text, certificates.caPem]
     return when(casMissingFrom(present, wanted).length + casMissingFrom(wanted, present).length > 0, {

@@ -14,9 +14,9 @@ import { whyFlagUnknown } from '../../etcd/flags/check-flag.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
 import {
-  flagsIn,
+  parseFlags,
   isAtAddressesOf,
-  isStray,
+  isPositional,
   resolveSettings,
   type Settings,
   unitSettings,
@@ -49,7 +49,7 @@ export const pendingEdits = (desired: Desired, observed: Observed, member: Membe
     const only = (all: typeof now) => new Map([...all].filter(([name]) => name === flag))
     return changesBetween(only(now), only(then)).map((shown): Edit => ({
       kind: 'flag',
-      name: isStray(flag) ? '' : flag.slice(2),
+      name: isPositional(flag) ? '' : flag.slice(2),
       from: now.get(flag)?.at(-1) ?? '',
       to: then.get(flag)?.at(-1) ?? '',
       shown,
@@ -85,7 +85,7 @@ const isSetTwice = (
   const flag = edits.find((edit) => edit.kind === 'flag' && edit.name === name)
   const variables = environment ? nextStartVariables(environment) : []
   return (
-    (flag ? flag.to !== '' : flagsIn(process?.argv ?? []).has(`--${name}`)) &&
+    (flag ? flag.to !== '' : parseFlags(process?.argv ?? []).has(`--${name}`)) &&
     variables.some((variable) => variable.name === variableForFlag(name))
   )
 }

@@ -3,7 +3,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type ClusterObserved } from '../../cluster/observed.js'
-import { withoutEndingSlashes } from '../../cluster/places.js'
+import { withoutTrailingSlashes } from '../../cluster/paths.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { listensForPeersOf, serviceSettings } from '../../etcd/settings/settings.js'
@@ -122,8 +122,8 @@ const changedIdentityFlags = (
   return (Object.keys(IDENTITY_FLAGS) as readonly IdentityFlag[])
     .map((flag): ChangedFlag => ({
       flag,
-      from: withoutEndingSlashes(settings.value(flag)),
-      to: withoutEndingSlashes(wanted.find(({ name }) => name === flag)?.value ?? ''),
+      from: withoutTrailingSlashes(settings.value(flag)),
+      to: withoutTrailingSlashes(wanted.find(({ name }) => name === flag)?.value ?? ''),
     }))
     .filter(({ from, to }) => from !== to)
 }

@@ -3,7 +3,7 @@ import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { MendsLinks } from '../../cluster/status/peer-links.js'
+import type { LinksFixedByRestart } from '../../cluster/status/peer-links.js'
 import { formatVariable, proxyFor, processVariables, type Variable } from '../../etcd/settings/environment.js'
 import { listensForPeersOf, runningSettings } from '../../etcd/settings/settings.js'
 import { listensOnlyPlain } from '../../etcd/settings/tls.js'
@@ -110,7 +110,7 @@ export const linksMendedBy = (
   desired: Desired,
   observed: Observed,
   member: Member,
-): MendsLinks | undefined => {
+): LinksFixedByRestart | undefined => {
   const settings = runningSettings(hostOf(observed, member))
   if (settings !== undefined && !listensForPeersOf(settings, member)) return 'all'
   return proxyReasons(desired, observed, member).length > 0 ? 'own' : undefined
@@ -141,7 +141,7 @@ export const proxyWarnings = (desired: Desired, observed: Observed, member: Memb
 export const linkFindings = (
   desired: Desired,
   observed: Observed,
-  mended: ReadonlyMap<string, MendsLinks>,
+  mended: ReadonlyMap<string, LinksFixedByRestart>,
   refused: readonly string[] = [],
 ): readonly Finding[] => {
   const uncovered = desired.members.flatMap(({ name }) =>

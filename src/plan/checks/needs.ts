@@ -6,7 +6,7 @@
 import { inSequence, shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { folderOf } from '../../cluster/places.js'
+import { parentOf } from '../../cluster/paths.js'
 import { nextStartVariables, variableForFlag } from '../../etcd/settings/environment.js'
 import { when } from '../findings.js'
 import type { Check, Work, WorkOnHost } from './space.js'
@@ -115,7 +115,7 @@ const etcdctlCheck: Check = {
           {
             kind: 'program-missing',
             problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
-            next: `copy the etcdctl of another member to ${folderOf(adopted.program.path)} there`,
+            next: `copy the etcdctl of another member to ${parentOf(adopted.program.path)} there`,
           },
         ]
       : [],
@@ -211,7 +211,7 @@ const closedFoldersCheck: Check = {
   find: ({ desired: { layout }, host: { offers }, works }) => {
     // An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
     // service user.
-    const handedOver = layout.isLogInWalDir ? folderOf(layout.walDir) : ''
+    const handedOver = layout.isLogInWalDir ? parentOf(layout.walDir) : ''
     const closed = (offers?.closed ?? []).filter(({ of, path }) =>
       layout.adopted ? of === 'bin' && works.has('install') : path !== handedOver,
     )

@@ -1,4 +1,4 @@
-/** Plans a backup from `endpoints`, which knows the members only by their answers and has no host. */
+/** Plans a backup from `endpoints`. Without SSH access, the members are known only by their responses. */
 import { clusterNamed, type ClusterObserved, type Observed } from '../../cluster/observed.js'
 import { describeAlarm } from '../../cluster/status/alarms.js'
 import {
@@ -16,30 +16,30 @@ import { ABOUT_CLUSTER, type Finding, type Plan } from '../plan.js'
 import { followerFirst } from '../stages/change.js'
 import { agreeingMajority, divergenceWarnings, restoreReleaseWarnings } from './backup.js'
 
-/** The endpoints of a backup, as they answered. */
-export interface EndpointsSeen {
-  /** Its endpoints have the name of their member, or else their URL. */
+/** The responses of a backup's endpoints. */
+export interface EndpointsObserved {
+  /** Each endpoint is named after its member or, if that is unknown, by its URL. */
   readonly verdict: HealthVerdict
   readonly cluster: ClusterObserved
 }
 
-/** Sums up the answers of the endpoints. `clusterId` is the expected one, or empty. */
-export const seenAtEndpoints = (
+/** Evaluates the responses of the endpoints. `clusterId` is the expected ID, or empty. */
+export const evaluateEndpoints = (
   answers: ClusterAnswers,
   clusterId: Expectations['clusterId'],
-): EndpointsSeen => {
-  const judged = judgeClusterHealth(answers, { members: undefined, maxLatencyMs: undefined, clusterId })
-  const endpoints = judged.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }))
+): EndpointsObserved => {
+  const health = judgeClusterHealth(answers, { members: undefined, maxLatencyMs: undefined, clusterId })
+  const endpoints = health.endpoints.map((one) => ({ ...one, name: one.name || one.endpoint }))
   const statuses = answers.endpoints.flatMap(({ status }, index) => {
     if (!status.ok) return []
     const { version, storageVersion, dbSize, revision } = status.value
     const { name, isLeader } = endpoints[index]!
     return { member: name, version, storageVersion, isLeader, dbSize, revision }
   })
-  const { members, alarms } = judged
+  const { members, alarms } = health
   return {
-    verdict: { ...judged, endpoints },
-    cluster: { clusterId: judged.clusterId, members, statuses, ...(alarms && { alarms }) },
+    verdict: { ...health, endpoints },
+    cluster: { clusterId: health.clusterId, members, statuses, ...(alarms && { alarms }) },
   }
 }
 
@@ -47,7 +47,7 @@ export const seenAtEndpoints = (
  * Returns the endpoints that can give a snapshot: voters that have just served a linearizable read, and so
  * hold every committed write. If the members' data differs, only those of the majority.
  */
-export const endpointsWithData = ({ verdict, cluster }: EndpointsSeen): readonly EndpointHealth[] => {
+export const endpointsWithData = ({ verdict, cluster }: EndpointsObserved): readonly EndpointHealth[] => {
   const agreeing = agreeingMajority(cluster)
   return verdict.endpoints.filter(
     ({ name, down, version, isLearner }) =>
@@ -56,25 +56,26 @@ export const endpointsWithData = ({ verdict, cluster }: EndpointsSeen): readonly
 }
 
 /** Picks the endpoint that gives the snapshot: a follower, else the leader. Undefined if none can. */
-export const sourceEndpoint = (seen: EndpointsSeen): EndpointHealth | undefined =>
-  followerFirst(endpointsWithData(seen).map((one) => ({ ...one, leads: one.isLeader })))
+export const sourceEndpoint = (observed: EndpointsObserved): EndpointHealth | undefined =>
+  followerFirst(endpointsWithData(observed).map((one) => ({ ...one, leads: one.isLeader })))
 
-export interface BackupAtEndpoints extends EndpointsSeen, Pick<Observed, 'source'> {
-  /** etcd's words if it denies this client what needs the role root; undefined if it does not. */
+export interface BackupAtEndpoints extends EndpointsObserved, Pick<Observed, 'source'> {
+  /** etcd's error message if this client lacks the role root. */
   readonly denial?: string | undefined
 }
 
 /**
- * Plans a snapshot that goes straight to `folder` on the runner. Neither an endpoint that is down nor NOSPACE
- * blocks it. Several clusters do, as do CORRUPT, a missing role, and different data without a majority.
+ * Plans a snapshot that is streamed to `directory` on the runner. An endpoint that is down or a NOSPACE alarm
+ * does not block it. It is refused for endpoints of several clusters, a CORRUPT alarm, a missing role, or
+ * diverged data without a majority.
  */
-export const planBackupFromEndpoints = (seen: BackupAtEndpoints, folder: string): Plan => {
-  const { verdict, cluster, source: compared } = seen
+export const planBackupFromEndpoints = (observed: BackupAtEndpoints, directory: string): Plan => {
+  const { verdict, cluster, source: compared } = observed
   const agreeing = agreeingMajority(cluster)
   const diverged = agreeing ? undefined : refusalOfDivergence({ hosts: [], links: [], cluster })
   if (diverged !== undefined) return diverged
-  const source = sourceEndpoint(seen)
-  const findings = endpointFindings(seen, source !== undefined)
+  const source = sourceEndpoint(observed)
+  const findings = endpointFindings(observed, source !== undefined)
   if (source === undefined || findings.length > 0) return blocked('no snapshot can be taken', { findings })
   const reason = source.isLeader ? 'no other endpoint is healthy' : 'it is a follower'
   const warnings = [
@@ -88,7 +89,7 @@ export const planBackupFromEndpoints = (seen: BackupAtEndpoints, folder: string)
   return {
     kind: 'ready',
     stages: [{ kind: 'snapshot', items: [{ member: source.name, reason }] }],
-    summary: `stream a snapshot of ${clusterNamed(cluster.clusterId)} from ${describeEndpoint(source)} to ${folder} on this machine`,
+    summary: `stream a snapshot of ${clusterNamed(cluster.clusterId)} from ${describeEndpoint(source)} to ${directory} on this machine`,
     units: [],
     clusterId: cluster.clusterId,
     notes: [
@@ -102,7 +103,7 @@ export const planBackupFromEndpoints = (seen: BackupAtEndpoints, folder: string)
   }
 }
 
-/** Reports what keeps these endpoints from giving a snapshot. Without a source, that is every problem. */
+/** Reports what prevents a snapshot. If no endpoint can be its source, reports every health problem. */
 const endpointFindings = (
   { verdict, cluster, denial }: BackupAtEndpoints,
   hasSource: boolean,

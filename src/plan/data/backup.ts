@@ -10,7 +10,7 @@ import {
 import { countVoters } from '../../cluster/status/answers.js'
 import { describeAlarm } from '../../cluster/status/alarms.js'
 import { describeDivergence, DIVERGED, highestRevision } from '../../cluster/status/divergence.js'
-import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
+import { OUTDATED_LIST_ADVICE } from '../../cluster/status/raft-members.js'
 import { describeMixedVersions, isDowngrade, minorOf } from '../../cluster/version.js'
 import { canBumpRevision, BUMPS_SINCE } from '../../etcd/releases/upgrade.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
@@ -40,22 +40,22 @@ interface SnapshotSource {
 }
 
 /**
- * Plans a snapshot on a healthy follower, else on the leader, and the deletions of `remove-old-data`. Neither
- * a member that is down nor NOSPACE blocks it. If the members' data differs, it uses the majority's, and is
- * blocked without one.
+ * Plans a snapshot on a healthy follower, or else on the leader, and the deletions of `remove-old-data`. A
+ * member that is down or a NOSPACE alarm does not block it. If the members' data has diverged, the snapshot
+ * comes from the majority, and is refused if there is none.
  */
 export const planBackup = (desired: Desired, observed: Observed): Plan => {
   const { cluster } = observed
   const agreeing = cluster && agreeingMajority(cluster)
   const refusal = agreeing ? undefined : refusalOfDivergence(observed)
   if (refusal !== undefined) return refusal
-  const old = membersWithOutdatedList(observed)
+  const outdated = membersWithOutdatedList(observed)
   const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(
     ({ member }) => agreeing?.includes(member.name) ?? true,
   )
   const sources = preferringIntactData(healthy)
-  // A member whose raft works with old members may have missed writes.
-  const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name))
+  // A member whose raft uses an outdated member list may have missed writes.
+  const upToDate = sources.filter(({ member }) => !outdated.some((entry) => entry.member === member.name))
   const source = followerFirst(upToDate) ?? followerFirst(sources)
   if (cluster === undefined || source === undefined) {
     const ifDown = 'there is no healthy member to take a snapshot from'
@@ -81,7 +81,7 @@ export const planBackup = (desired: Desired, observed: Observed): Plan => {
     ...backupWarnings(observed, cluster),
     ...divergenceWarnings(cluster, agreeing ?? []),
     ...restoreReleaseWarnings(source.status.version),
-    ...old.map(({ member, says }) => `${member} ${says}; ${OLD_MEMBERS_ADVICE}`),
+    ...outdated.map(({ member, says }) => `${member} ${says}; ${OUTDATED_LIST_ADVICE}`),
   ]
   const compared = observed.source
   const notes = [
@@ -159,8 +159,8 @@ export const snapshotSources = (
   })
 
 /**
- * Returns the refusal of an operation that no member can serve, with findings on who rejects our certificate
- * and who is down. Its summary is `ifDenied` if any member rejects it, else `ifDown`.
+ * Refuses an operation that no member can serve, with a finding for each member that denies access or is
+ * down. The summary is `ifDenied` if any member denies access, and `ifDown` otherwise.
  */
 export const refusalWithoutSource = (
   { members }: Desired,
@@ -193,8 +193,8 @@ const downFinding = ({ hosts, silent = [] }: Observed, name: string): Finding =>
 }
 
 /**
- * Reports what blocks a snapshot on any host: members of several clusters, the alarm CORRUPT, and
- * authentication that rejects us. `purpose` names the work in that last message.
+ * Reports what blocks a snapshot on any host: members of several clusters, a CORRUPT alarm, and denied
+ * access. `purpose` names the operation in the message about denied access.
  */
 export const snapshotClusterFindings = (
   observed: Observed,

@@ -2,14 +2,14 @@ import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { type Member, faultTolerance, quorumOf } from '../../cluster/member.js'
 import { type MemberStatus, type Observed, clusterNamed } from '../../cluster/observed.js'
 import {
-  ANY_GAIN,
-  ANY_GAIN_SHARE,
+  MIN_DEFRAG_THRESHOLD,
+  MIN_UNUSED_SHARE,
   isNearQuota,
   NEAR_QUOTA_ADVICE,
   spaceForDefragment,
   inMebibytes,
 } from '../../cluster/sizes.js'
-import { OLD_MEMBERS_ADVICE } from '../../cluster/status/raft-members.js'
+import { OUTDATED_LIST_ADVICE } from '../../cluster/status/raft-members.js'
 import { type Message, ofMember } from '../../message.js'
 import { count } from '../../text.js'
 import { refusalOfDivergence, blocked } from '../blocked.js'
@@ -38,8 +38,8 @@ import { membershipDifferences } from '../state/member-list.js'
 import { fullDatabases, quotaOfMember } from '../warnings/risks.js'
 
 /**
- * Reports what keeps every member from being taken out of service: the others are not all there, or do not
- * let the action in. `work` completes "it needs the role root to", and `done` "no member is".
+ * Reports why no member may be taken out of service: another member is missing or down, or denies access.
+ * `work` and `done` are message parts, as in "needs the role root to WORK" and "no member is DONE".
  */
 export const wholeClusterFindings = (
   desired: Desired,
@@ -50,13 +50,13 @@ export const wholeClusterFindings = (
   const denied = authenticationFindings(observed, work)
   if (cluster === undefined) {
     const next = 'check the services on the hosts (the health operation shows more), or check hosts'
-    const mute = {
+    const noAnswer = {
       kind: 'no-member-answers' as const,
       about: ABOUT_CLUSTER,
       problem: 'no member answers',
       next,
     }
-    return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed, done)]
+    return [...(denied.length > 0 ? denied : [noAnswer]), ...silentFindings(desired, observed, done)]
   }
   return [
     ...membershipDifferences(desired, cluster).map(({ kind, about, detail }) => ({
@@ -80,7 +80,7 @@ export const wholeClusterFindings = (
       kind: 'old-members' as const,
       about: aboutMembers(member),
       problem: says,
-      next: OLD_MEMBERS_ADVICE,
+      next: OUTDATED_LIST_ADVICE,
       advice: DEPLOY_FIRST,
     })),
   ]
@@ -92,10 +92,13 @@ export const defragFindings = (
   members: readonly string[],
 ): readonly Finding[] => {
   const { cluster } = observed
-  const whole = wholeClusterFindings(desired, observed, { work: 'defragment members', done: 'defragmented' })
-  if (cluster === undefined) return whole
+  const clusterFindings = wholeClusterFindings(desired, observed, {
+    work: 'defragment members',
+    done: 'defragmented',
+  })
+  if (cluster === undefined) return clusterFindings
   return [
-    ...whole,
+    ...clusterFindings,
     ...fullDatabaseFindings(desired, observed),
     ...alarmFindings({
       ...cluster,
@@ -133,8 +136,8 @@ const fullDatabaseFindings = ({ defrag }: Desired, observed: Observed): readonly
   })
 }
 
-/** No member is replaced under the alarm NOSPACE either, so this is the only way out if one is lost. */
-const BY_HAND =
+/** No member is replaced under a NOSPACE alarm either, so this is the only fix if a member is lost. */
+const MANUAL_DEFRAG_ADVICE =
   '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)'
 
 /** Reports members that returned no status, except those that only reject our certificate. */
@@ -156,7 +159,7 @@ const silentFindings = (
           state === 'active'
             ? `does not answer${why === undefined ? '' : ` (${why})`}`
             : `its service is ${state}`,
-        next: `check its journal and bring it back first: no member is ${done} while another one is down${isFull({ cluster }) ? BY_HAND : ''}`,
+        next: `check its journal and bring it back first: no member is ${done} while another one is down${isFull({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
         down: true,
       }
     })
@@ -179,10 +182,11 @@ const defragHostFindings = (
       'set data-dir to its data directory: the new database is written beside the old one, and needs space there'
     return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }]
   }
-  // Nobody knows how much a compaction leaves, so a recovery is refused only if nothing would fit.
+  // The size after a compaction is unknown, so a recovery is refused only if even an empty database cannot
+  // fit.
   const compacts = recoversFromNoSpace(desired, observed)
   const [free, least] = [host.dataDir.availableBytes, spaceForDefragment(0)]
-  const most = spaceOfMember(observed, name)
+  const most = spaceNeededBy(observed, name)
   if (free >= (compacts ? least : most)) return []
   const needed = compacts
     ? `at least ${inMebibytes(least)}, and up to ${inMebibytes(most)},`
@@ -199,17 +203,17 @@ const defragHostFindings = (
 }
 
 /** Returns the free bytes that a member needs to defragment all that its database has in use now. */
-const spaceOfMember = ({ cluster }: Observed, name: string): number =>
+const spaceNeededBy = ({ cluster }: Observed, name: string): number =>
   spaceForDefragment(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0)
 
 /** Warns of each disk on which the new database fits only if the compaction frees enough. */
 const tightDiskWarnings = (desired: Desired, observed: Observed): readonly Message[] =>
   observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) =>
     when(
-      free < spaceOfMember(observed, member),
+      free < spaceNeededBy(observed, member),
       ofMember(
         member,
-        `${layoutOf(desired, { name: member }).dataDir} has ${inMebibytes(free)} free, and up to ${inMebibytes(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`,
+        `${layoutOf(desired, { name: member }).dataDir} has ${inMebibytes(free)} free, and up to ${inMebibytes(spaceNeededBy(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`,
       ),
     ),
   )
@@ -224,17 +228,20 @@ const stillFullWarnings = (
   const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member))
   const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
     !isNearQuota(dbSizeInUse, quotaOfMember(observed, member))
-  const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))
+  const stillFull = near.filter((status) => !members.includes(status.member) || !wouldShrink(status))
   const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }: MemberStatus): boolean =>
-    dbSizeInUse <= (1 - ANY_GAIN_SHARE) * dbSize
-  const { next, setsFlags } = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
-    ? { next: `run the defrag operation with defrag-threshold: ${ANY_GAIN}`, setsFlags: undefined }
+    dbSizeInUse <= (1 - MIN_UNUSED_SHARE) * dbSize
+  const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && reachesAnyGain(status))
+    ? {
+        next: `run the defrag operation with defrag-threshold: ${MIN_DEFRAG_THRESHOLD}`,
+        setsFlags: undefined,
+      }
     : NEAR_QUOTA_ADVICE
   const unused = defrag.recoverSpace
     ? '; recover-space deletes history only once the alarm NOSPACE is raised'
     : ''
-  return when(left.length > 0, {
-    text: `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+  return when(stillFull.length > 0, {
+    text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
     setsFlags,
   })
 }
@@ -251,7 +258,7 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
   const members = membersIn(stages, 'defragment')
   const findings = defragFindings(desired, observed, members)
   if (findings.length > 0) return blocked('no member can be defragmented now', { findings })
-  const named = clusterNamed(cluster?.clusterId ?? '')
+  const clusterName = clusterNamed(cluster?.clusterId ?? '')
   const notes = (cluster?.statuses ?? [])
     .filter(({ member }) => !members.includes(member))
     .map(
@@ -267,8 +274,8 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
     stages,
     summary:
       members.length === 0
-        ? `${stages.length === 0 ? 'nothing to change' : summariseEarlierTurns(stages)}: no database of ${named} has enough unused space to defragment (${limit})`
-        : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${named}, one at a time`,
+        ? `${stages.length === 0 ? 'nothing to change' : summariseEarlierTurns(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
+        : `${recoversFromNoSpace(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${count(desired.members.length, 'member')} of ${clusterName}, one at a time`,
     units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
     clusterId: cluster?.clusterId,
     quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
@@ -278,8 +285,8 @@ export const planDefrag = (desired: Desired, observed: Observed): Plan => {
 }
 
 /**
- * Returns the quorum of this many voters, with the plan's note on what a defragmentation interrupts. A member
- * that is defragmented keeps writing its log, but serves no client.
+ * Returns the quorum for `voters`, with a note on what a defragmentation interrupts. A member that is being
+ * defragmented keeps writing its log, but serves no client.
  */
 const defragQuorumPlan = (voters: number): QuorumPlan => {
   const [quorum, tolerance] = [quorumOf(voters), faultTolerance(voters)]

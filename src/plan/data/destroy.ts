@@ -1,12 +1,10 @@
-/**
- * Plans `destroy`. The cluster's ID is read from the members' logs, so a stopped cluster is confirmed too.
- */
-import type { MemberHome, MemberToDestroy } from '../../cluster/data/destroy.js'
+/** Plans `destroy`. The cluster ID is read from the WALs, so `confirm` also works for a stopped cluster. */
+import type { MemberPaths, MemberToDestroy } from '../../cluster/data/destroy.js'
 import type { Desired } from '../../cluster/desired.js'
 import { urlHostname } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { isWithin } from '../../cluster/places.js'
+import { isWithin } from '../../cluster/paths.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
 import { type Message, ofMember } from '../../message.js'
 import { count, visibleLine } from '../../text.js'
@@ -47,7 +45,7 @@ const isPlainPath = (path: string): boolean => /^\/./.test(path) && !/[$%\p{Cc}]
  * Returns the service name, directories and advertised URLs of an etcd. Returns a finding if it is not a
  * systemd service, or if its settings do not show which directories hold only its data.
  */
-export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): MemberHome | Finding => {
+export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): MemberPaths | Finding => {
   const { serviceName, running, owner } = etcd
   const settings = startSettings(etcd)
   const refusal = { about: aboutMembers(member), next: 'remove it with the tool that set it up' }
@@ -75,49 +73,49 @@ export const serviceAndDirectoriesOf = (member: string, etcd: EtcdCandidate): Me
  * enabled. Destroyed ones, and those that run in containers, do not count.
  */
 export const etcdsSharingDataDir = (
-  home: MemberHome,
+  memberPaths: MemberPaths,
   etcds: readonly EtcdCandidate[],
 ): MemberToDestroy['sharers'] =>
   etcds
     .filter(
       ({ serviceName, running, enabled }) =>
-        serviceName !== home.serviceName && (running ?? enabled) !== undefined,
+        serviceName !== memberPaths.serviceName && (running ?? enabled) !== undefined,
     )
     // A path inside a container is not that of the host.
     .filter(({ running }) => !running?.process.container)
-    .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === home.dataDir)
+    .filter((etcd) => (etcd.running?.dataDir ?? startSettings(etcd)?.dataDir) === memberPaths.dataDir)
     .map(({ owner, running, enabled }) => ({ owner, isInUse: running !== undefined || enabled === true }))
 
 /**
  * Plans `destroy` for the members that were found on the hosts, or refuses it. Members with nothing left to
  * stop or remove are skipped.
  */
-export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[]): Plan => {
+export const planDestroy = (desired: Desired, members: readonly MemberToDestroy[]): Plan => {
   const { confirm = '', removeData = false } = desired.destroy ?? {}
-  const clusterId = clusterIdToDestroy(found, confirm)
+  const clusterId = clusterIdToDestroy(members, confirm)
   const refusal = refusalByGuards(desired, {
     cluster: clusterId === '' ? undefined : { clusterId },
-    hosts: found.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
+    hosts: members.map(({ member, isMoving }) => ({ member, ...(isMoving && { moving: true }) })),
   })
   if (refusal) return refusal
   const findings = [
     ...(clusterId === '' ? [] : confirmFindings(confirm, clusterId)),
-    ...found.flatMap((one) => destroyFindings(one, clusterId)),
-    ...unlistedMemberFindings(desired, found, clusterId),
+    ...members.flatMap((one) => destroyFindings(one, clusterId)),
+    ...unlistedMemberFindings(desired, members, clusterId),
   ]
   if (findings.length > 0) return blocked(CANNOT_DESTROY, { findings })
   const isDeleted = (path: string): boolean =>
     removeData && path.includes(`.removed-${clusterId || confirm}-`)
   const act = removeData ? ('delete' as const) : ('set-aside' as const)
-  const destructions = found.flatMap(({ member, home, isOurUnit, ...state }) => {
-    const paths = [...state.data, ...state.setAside.filter(isDeleted)]
+  const destructions = members.flatMap(({ member, home, isOurUnit, ...state }) => {
+    const paths = [...state.data, ...state.oldData.filter(isDeleted)]
     // Earlier releases only disabled the unit of another tool.
-    const canStart = state.unit !== '' && state.notedClusterId !== '' && !state.isFenced
-    const isLeft =
+    const canStart = state.unit !== '' && state.recordedClusterId !== '' && !state.isStartBlocked
+    const hasWorkLeft =
       paths.length > 0 || isOurUnit || canStart || state.isActive || state.isEnabled || state.hasOurFiles
-    return isLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
+    return hasWorkLeft ? { member, home, act, isOurUnit, reason: listPaths(paths) || 'no data is left' } : []
   })
-  const fate = removeData ? 'delete the data permanently' : 'rename and keep the data'
+  const dataAction = removeData ? 'delete the data permanently' : 'rename and keep the data'
   const stages = stagesFor({
     ...NO_WORK,
     desired,
@@ -127,7 +125,7 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
   })
   const clientEffects = dependentEffects(
     stages,
-    found.map((one) => ({ member: one.member, service: one })),
+    members.map((one) => ({ member: one.member, service: one })),
   )
   return {
     kind: 'ready',
@@ -136,15 +134,15 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
     summary:
       destructions.length === 0
         ? 'there is nothing to destroy'
-        : `destroy ${clusterNamed(clusterId)}: stop ${count(destructions.length, 'member')}, and ${fate}`,
+        : `destroy ${clusterNamed(clusterId)}: stop ${count(destructions.length, 'member')}, and ${dataAction}`,
     units: [],
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
-    warnings: destructions.length === 0 ? [] : found.flatMap(dependentWarnings),
+    warnings: destructions.length === 0 ? [] : members.flatMap(dependentWarnings),
     notes: [
       ...(destructions.length === 0 ? [] : generalDestroyNotes(clusterId, confirm)),
       ...desired.members.flatMap(({ name }) =>
         destroyNotesForHost(
-          found.find(({ member }) => member === name),
+          members.find(({ member }) => member === name),
           isDeleted,
         ).map((note) => ofMember(name, note)),
       ),
@@ -156,42 +154,42 @@ export const planDestroy = (desired: Desired, found: readonly MemberToDestroy[])
 const listPaths = (paths: readonly string[]): string => visibleLine(paths.join(', '), 1000)
 
 /**
- * Returns the cluster ID in the members' WALs or, once those are set aside, in the marker files of earlier
- * runs; empty if there is none. If there are several IDs, `confirm` is preferred.
+ * Returns the cluster ID in the members' WALs or, once those are moved aside, in the marker files of earlier
+ * runs. Returns an empty string if there is none. If there are several IDs, `confirm` takes precedence.
  */
 const clusterIdToDestroy = (found: readonly MemberToDestroy[], confirm: string): string => {
   const inLogs = found.flatMap(({ clusterId }) => clusterId || [])
-  const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ notedClusterId }) => notedClusterId || [])
+  const ids = inLogs.length > 0 ? inLogs : found.flatMap(({ recordedClusterId }) => recordedClusterId || [])
   return ids.includes(confirm) ? confirm : (ids[0] ?? '')
 }
 
-const destroyFindings = (one: MemberToDestroy, clusterId: string): readonly Finding[] =>
-  withSubject(aboutMembers(one.member), [
-    ...one.fixed.map((path) => ({
+const destroyFindings = (target: MemberToDestroy, clusterId: string): readonly Finding[] =>
+  withSubject(aboutMembers(target.member), [
+    ...target.unrenamable.map((path) => ({
       kind: 'destroy-fixed-data' as const,
       problem: `${visibleLine(path)} cannot be renamed: it is a link or a mount point, is read-only, or another user controls the path to it`,
       next: 'correct that, or stop the member and remove its data manually',
     })),
-    ...sharedDataFindings(one),
-    ...when(one.clusterId !== '' && one.clusterId !== clusterId, {
+    ...sharedDataFindings(target),
+    ...when(target.clusterId !== '' && target.clusterId !== clusterId, {
       kind: 'destroy-mixed',
-      problem: `has data of cluster ${one.clusterId}, not of cluster ${clusterId}`,
+      problem: `has data of cluster ${target.clusterId}, not of cluster ${clusterId}`,
       next: 'destroy each cluster in a run of its own',
     }),
-    ...when(clusterId === '' && (one.isActive || one.data.length > 0), {
+    ...when(clusterId === '' && (target.isActive || target.data.length > 0), {
       kind: 'destroy-unknown-id',
       problem: "runs or has data, but no member has a readable log with the cluster's ID",
       next: 'stop the member and remove its data manually',
     }),
   ])
 
-const sharedDataFindings = (one: MemberToDestroy): readonly HostFinding[] => {
+const sharedDataFindings = (target: MemberToDestroy): readonly HostFinding[] => {
   // A new layout leaves the old unit disabled. Without a unit of its own, a member has no claim to the data.
-  const sharer = one.sharers.find(({ isInUse }) => isInUse || one.unit === '')
+  const sharer = target.sharers.find(({ isInUse }) => isInUse || target.unit === '')
   if (sharer === undefined) return []
-  return when(one.data.length > 0, {
+  return when(target.data.length > 0, {
     kind: 'destroy-shared-data',
-    problem: `${visibleLine(one.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
+    problem: `${visibleLine(target.home.dataDir)} is the data directory of ${visibleLine(sharer.owner)} too`,
     next: 'if that is the cluster you mean, set service-name to its name; if both run the same member, stop and disable one of them',
   })
 }
@@ -205,7 +203,7 @@ const unlistedMemberFindings = (
   found: readonly MemberToDestroy[],
   clusterId: string,
 ): readonly Finding[] => {
-  // Unlike `ranOn`, these URLs also match a named row, and a host whose data has no readable ID.
+  // Unlike `ranOn`, these URLs also match a member that has a name, and a host whose data has no readable ID.
   const urls = [
     ...members.map(({ peerUrl }) => peerUrl),
     ...found.flatMap(({ home }) => home.peerUrls.split(',')),
@@ -216,9 +214,9 @@ const unlistedMemberFindings = (
   const rows = (running.length > 0 ? running : found).flatMap((one) => one.members)
   const emptied = found
     .filter(({ data }) => data.length === 0)
-    .map(({ member, notedClusterId, addresses }) => ({
+    .map(({ member, recordedClusterId, addresses }) => ({
       member: members.find(({ name }) => name === member)!,
-      confirmsName: notedClusterId === clusterId,
+      confirmsName: recordedClusterId === clusterId,
       addresses,
     }))
   return [...new Map(rows.map((row) => [row.id, row])).values()]
@@ -249,26 +247,26 @@ const generalDestroyNotes = (clusterId: string, confirm: string): readonly strin
   ),
 ]
 
-/** `one` is undefined if the host has no service of the cluster. */
+/** `target` is undefined if the host has no service of the cluster. */
 const destroyNotesForHost = (
-  one: MemberToDestroy | undefined,
+  target: MemberToDestroy | undefined,
   isDeleted: (path: string) => boolean,
 ): readonly string[] => {
-  if (one === undefined) return ['no service of this cluster was found, so nothing is changed there']
-  const kept = one.setAside.filter((path) => !isDeleted(path))
+  if (target === undefined) return ['no service of this cluster was found, so nothing is changed there']
+  const kept = target.oldData.filter((path) => !isDeleted(path))
   return [
     ...when(
       kept.length > 0,
       `old data from earlier runs stays, and only rm -r deletes it afterwards: ${listPaths(kept)}`,
     ),
-    ...(one.unit !== '' && !one.isOurUnit
+    ...(target.unit !== '' && !target.isOurUnit
       ? [
-          `${one.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
-          `the drop-in etcd-deploy-destroyed.conf keeps ${one.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
+          `${target.unit} belongs to another tool and stays; remove it before deploy bootstraps a new cluster there`,
+          `the drop-in etcd-deploy-destroyed.conf keeps ${target.home.serviceName}.service from starting; restore and deploy remove it, but another tool does not`,
         ]
       : []),
     ...when(
-      one.keepsDropIn,
+      target.keepsDropIn,
       'the drop-in zz-etcd-deploy.conf stays, so that a restore finds the release and the TLS settings that this action gave it; remove it before a new cluster is set up there',
     ),
   ]

@@ -11,9 +11,9 @@ import { formatAge } from '../../time/format.js'
 import type { OldDataRemoval } from '../stages/old-data.js'
 
 /**
- * Returns the set-aside data to restore from, and the other members' copies. Of the copies set aside together
- * with `folder`, it chooses the one with the highest raft index. `member` limits the search to one host.
- * Throws Failure if no copy is readable, or if `folder` fits several clusters.
+ * Returns the old data to restore from, and the other members' copies. Among the copies that were renamed
+ * together with `folder`, chooses the one with the highest raft index. `member` limits the search to one
+ * host. Throws Failure if no copy is readable, or if `folder` matches several clusters.
  */
 export const chooseOldData = (
   found: readonly OldData[],
@@ -46,8 +46,8 @@ export const chooseOldData = (
 }
 
 /**
- * Returns why no set-aside data may be deleted now, such as a member that is down or an unfinished change;
- * undefined if it may. In such a state, old data may be the only right copy.
+ * Returns why no old data may be deleted now, such as a member that is down or an unfinished change. In such
+ * a state, old data may be the only correct copy.
  */
 const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): string | undefined => {
   const unfinished = hosts.find(({ restoring, unconfirmed }) => restoring ?? unconfirmed)
@@ -61,7 +61,7 @@ const whyOldDataMustStay = ({ hosts, cluster, source, oldData }: Observed): stri
   return isAlone || source?.kind === 'same' ? undefined : 'the data of the members could not be compared'
 }
 
-/** Plans `remove-old-data`: the deletions on each host, and warnings about what is old enough and stays. */
+/** Plans `remove-old-data`: the deletions on each host, and warnings about expired data that is kept. */
 export const planOldDataRemoval = (
   { removeOldDataMs: maxAgeMs }: Pick<Desired, 'removeOldDataMs'>,
   observed: Observed,

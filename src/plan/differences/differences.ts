@@ -5,7 +5,7 @@
 import type { FileFact, DirectoryFact } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
+import { tlsFilePaths, toolPath, unitName } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { compareVersions, parseVersion } from '../../cluster/version.js'
 import { readCertificate } from '../../pki/certificate.js'

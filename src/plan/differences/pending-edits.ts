@@ -6,8 +6,8 @@ import {
   processVariables,
   type Variable,
 } from '../../etcd/settings/environment.js'
-import { flagsIn, isStray } from '../../etcd/settings/settings.js'
-import { startLine } from '../../etcd/unit/foreign-start.js'
+import { parseFlags, isPositional } from '../../etcd/settings/settings.js'
+import { parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { type HostFinding, when } from '../findings.js'
 import { type AdoptedMember, startOf } from '../state/adopted.js'
 import { ONLY_AT_BOOTSTRAP } from './unit.js'
@@ -44,9 +44,9 @@ export const editedVariables = ({ environment }: HostObserved): readonly Edit[] 
 
 /** Returns the edits of flags in ExecStart=. Those that matter only at the bootstrap are left out. */
 const editedFlags = (host: AdoptedMember): readonly Edit[] => {
-  const { path, program, args } = startLine(startOf(host).units)
+  const { path, program, args } = parseStartLine(startOf(host).units)
   if (host.process === undefined || program === '') return []
-  const now = flagsIn(host.process.argv)
+  const now = parseFlags(host.process.argv)
   const next = new Map<string, string | undefined>(
     args.flatMap(({ name, value }) => (name === '' ? [] : [[`--${name}`, value] as const])),
   )
@@ -56,7 +56,7 @@ const editedFlags = (host: AdoptedMember): readonly Edit[] => {
     ...[...next].flatMap(([flag, value]) =>
       now.get(flag)?.some((one) => one === (value ?? one)) ? [] : flag,
     ),
-    ...[...now.keys()].filter((flag) => isComplete && !isStray(flag) && !next.has(flag)),
+    ...[...now.keys()].filter((flag) => isComplete && !isPositional(flag) && !next.has(flag)),
   ]
     .filter((flag) => !ONLY_AT_BOOTSTRAP.includes(flag))
     .map((flag) => ({

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { Desired } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { unitPath } from '../../cluster/places.js'
+import { unitPath } from '../../cluster/paths.js'
 import { redactUnitLines } from '../../etcd/settings/hidden.js'
 import type { FileChange } from '../plan.js'
 

@@ -1,11 +1,11 @@
-import { hasAddressWords } from '../../cluster/addresses.js'
+import { hasAddressOptions } from '../../cluster/addresses.js'
 import type { Layout, Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { unitPath } from '../../cluster/places.js'
+import { unitPath } from '../../cluster/paths.js'
 import { NOT_SHOWN, redactValue } from '../../etcd/settings/hidden.js'
-import { isStray, flagsIn, groupValues, unitSettings } from '../../etcd/settings/settings.js'
+import { isPositional, parseFlags, groupValues, unitSettings } from '../../etcd/settings/settings.js'
 import { bootstrapMemberId } from '../../etcd/storage/data.js'
 import { parseExecStart, parseUnit } from '../../etcd/unit/parse-unit.js'
 import { unitRequiresWal, renderUnit } from '../../etcd/unit/unit.js'
@@ -51,7 +51,7 @@ type Values = readonly string[] | undefined
 
 const describeSettingChange = (name: string, from: Values, to: Values): string => {
   const shown = (values: Values): string => describeValues(values?.map((value) => redactValue(name, value)))
-  return `${isStray(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
+  return `${isPositional(name) ? `an argument that is not a flag ${NOT_SHOWN}` : name}: ${shown(from)} -> ${shown(to)}`
 }
 
 const describeValues = (values: Values): string =>
@@ -149,7 +149,7 @@ const nextStartChanges = (have: Settings, want: Settings): readonly string[] =>
   })
 
 export const relevantFlags = (argv: readonly string[], { isBootstrap }: UnitComparison): Settings =>
-  new Map([...flagsIn(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)))
+  new Map([...parseFlags(argv)].filter(([name]) => isBootstrap || !ONLY_AT_BOOTSTRAP.includes(name)))
 
 /** Parses a unit into its settings, with each relevant flag of etcd as a setting of its own. */
 const comparableSettings = (text: string, comparison: UnitComparison): Settings => {
@@ -216,7 +216,7 @@ export const unitForExistingMember = (
     }),
   )
   // A search of the hosts has only this flag to find the peer address by.
-  if (hasAddressWords(member)) kept.delete('initial-advertise-peer-urls')
+  if (hasAddressOptions(member)) kept.delete('initial-advertise-peer-urls')
   const token =
     kept.get('initial-cluster-token') ?? (text === undefined ? desired.etcd.clusterToken : DEFAULT_TOKEN)
   if (joinedAfterBootstrap(member, token, cluster)) kept.set('initial-cluster-state', 'existing')

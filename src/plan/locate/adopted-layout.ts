@@ -1,6 +1,6 @@
 /** Derives the layout and the facts of another tool's member from its service and its files. */
 import type { AdoptedFile, Layout } from '../../cluster/desired.js'
-import { CLOCK_GRAIN_S } from '../../cluster/facts/loaded.js'
+import { CLOCK_GRAIN_S } from '../../cluster/facts/file-changes.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import type { Member } from '../../cluster/member.js'
 import type {
@@ -9,19 +9,19 @@ import type {
   CheckedFile,
   ConfigText,
   EtcdCandidate,
-  FoundService,
+  DiscoveredService,
   HostObserved,
   UnitFile,
-  WantedFile,
+  FileToCheck,
 } from '../../cluster/observed-host.js'
 import {
   adoptedBinDir,
-  folderOf,
-  type GivenPlaces,
+  parentOf,
+  type GivenPaths,
   overridePaths,
   type Discovery,
   UNVERIFIED_TLS,
-} from '../../cluster/places.js'
+} from '../../cluster/paths.js'
 import {
   nextStartVariables,
   processVariables,
@@ -36,14 +36,14 @@ import { decideDiscovery, programPaths, wantedFiles } from './toolkit.js'
 /** A service that runs the chosen etcd, with the files that were read so far. */
 export interface Examined {
   readonly etcd: EtcdCandidate
-  readonly service: FoundService
+  readonly service: DiscoveredService
   readonly files: readonly CheckedFile[]
 }
 
 export const joinUnits = (units: readonly Pick<UnitFile, 'unitText'>[]): string =>
   units.map(({ unitText }) => unitText).join('\n')
 
-const unitFilesWithoutOurDropIn = (service: FoundService): readonly UnitFile[] =>
+const unitFilesWithoutOurDropIn = (service: DiscoveredService): readonly UnitFile[] =>
   service.units.filter(({ path }) => path !== overridePaths(service).dropIn)
 
 const variableValuesByName = (variables: readonly Variable[] = []) =>
@@ -53,7 +53,7 @@ const variableValuesByName = (variables: readonly Variable[] = []) =>
  * Returns the command line, variables and working directory of a service's next start: from `all` its unit
  * files, or only from `theirs`, without our drop-in.
  */
-const nextStart = (service: FoundService, files: 'all' | 'theirs'): EtcdStart => {
+const nextStart = (service: DiscoveredService, files: 'all' | 'theirs'): EtcdStart => {
   const unitText = joinUnits(files === 'all' ? service.units : unitFilesWithoutOurDropIn(service))
   const specifiers = specifiersIn(service.environment)
   const command = parseExecStart(unitText, specifiers) ?? []
@@ -86,7 +86,7 @@ const configPath = (start: EtcdStart): string => startSettings(start)?.configFil
  * Returns requests to read the config files of an etcd's present and next start. They are read first, because
  * they name its TLS files.
  */
-export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
+export const wantedConfigs = (examined: Examined): readonly FileToCheck[] => {
   const starts = [
     presentStart(examined),
     nextStart(examined.service, 'all'),
@@ -95,7 +95,7 @@ export const wantedConfigs = (examined: Examined): readonly WantedFile[] => {
   return filesToCheck('text', starts.map(configPath))
 }
 
-const filesToCheck = (kind: WantedFile['kind'], paths: readonly string[]): readonly WantedFile[] =>
+const filesToCheck = (kind: FileToCheck['kind'], paths: readonly string[]): readonly FileToCheck[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
 /**
@@ -105,7 +105,7 @@ const filesToCheck = (kind: WantedFile['kind'], paths: readonly string[]): reado
 const usableFileAt = (
   { files }: Examined,
   path: string,
-  kind?: WantedFile['kind'],
+  kind?: FileToCheck['kind'],
 ): CheckedFile | undefined =>
   files.find((file) => file.path === path && file.state === 'ok' && (kind ?? file.kind) === file.kind)
 
@@ -118,7 +118,7 @@ const configTextAt = (examined: Examined, path: string): ConfigText | undefined 
 const SYSTEMD_PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin']
 
 /** Returns the paths that a service's etcd may have if its unit names it without one; otherwise none. */
-const pathsOfBareProgram = (service: FoundService, files: 'all' | 'theirs'): readonly string[] =>
+const pathsOfBareProgram = (service: DiscoveredService, files: 'all' | 'theirs'): readonly string[] =>
   nextStart(service, files).argv[0] === 'etcd' ? SYSTEMD_PATH.map((folder) => `${folder}/etcd`) : []
 
 /**
@@ -154,7 +154,7 @@ export const asRunningEtcd = (examined: Examined) => {
 }
 
 /** Returns the binaries and TLS files that must be checked before `describeAdopted`. */
-export const filesToCheckForAdopted = (examined: Examined, given: GivenPlaces): readonly WantedFile[] => {
+export const filesToCheckForAdopted = (examined: Examined, given: GivenPaths): readonly FileToCheck[] => {
   const etcd = asRunningEtcd(examined)
   const { path } = startSettings(etcd)!
   const store = adoptedBinDir(etcd.serviceName)
@@ -190,7 +190,7 @@ const adoptedLayoutOf = (examined: Examined, { toolkit, metricsUrl }: Discovery)
   const asks = typeof toolkit === 'string' ? path('cert-file') : toolkit.tls?.certificate
   return {
     binDir: adoptedBinDir(serviceName),
-    caDir: folderOf(path('cert-file')),
+    caDir: parentOf(path('cert-file')),
     dataDir: etcd.running.dataDir,
     walDir: path('wal-dir'),
     serviceName,
@@ -222,7 +222,8 @@ const releaseAt = (examined: Examined, path: string) => {
 }
 
 const isNewerThanProcess = (examined: Examined, path: string): boolean =>
-  (usableFileAt(examined, path)?.stat?.modified ?? 0) > (examined.service.born ?? Infinity) + CLOCK_GRAIN_S
+  (usableFileAt(examined, path)?.stat?.modified ?? 0) >
+  (examined.service.startedAt ?? Infinity) + CLOCK_GRAIN_S
 
 const adoptedFactOf = (examined: Examined, layout: Layout, { metricsUrl }: Discovery): AdoptedFact => {
   const { service } = examined
@@ -265,7 +266,7 @@ const preferInstalledPrograms = (
  * Returns the digest and version of an adopted member's etcd, and an entry without either for each of etcdctl
  * and etcdutl that is usable.
  */
-const binariesOf = (examined: Examined, given: GivenPlaces): HostObserved['binaries'] => {
+const binariesOf = (examined: Examined, given: GivenPaths): HostObserved['binaries'] => {
   const etcd = releaseAt(examined, programOf(examined, 'all'))
   const has = {
     // Without the other tool's etcdctl the host has no toolkit, whatever else it has.
@@ -289,7 +290,7 @@ const binariesOf = (examined: Examined, given: GivenPlaces): HostObserved['binar
 export const describeAdopted = (
   member: Member,
   examined: Examined,
-  given: GivenPlaces,
+  given: GivenPaths,
 ): { readonly discovery: Discovery; readonly facts: AdoptedHost } => {
   const found = decideDiscovery(member, asRunningEtcd(examined), given, examined.files)
   const layout = adoptedLayoutOf(examined, found)
@@ -332,7 +333,7 @@ export const discoveryFromLayout = (layout: Layout): Discovery | undefined => {
   const { adopted, binDir, serviceName, dataDir } = layout
   if (adopted === undefined) return undefined
   const { files, clientPair: pair, program, metricsUrl } = adopted
-  const beside = folderOf(program)
+  const beside = parentOf(program)
   const programs = { etcd: program, etcdctl: `${beside}/etcdctl`, etcdutl: `${beside}/etcdutl` }
   const ca = files.ca.path || files.peerCa.path || files.serverCertificate.path
   const toolkit = {

@@ -1,5 +1,5 @@
 /** Decides which etcd on the hosts is meant, and where its members live. A given input always wins. */
-import { inUrl, localAddress } from '../../cluster/addresses.js'
+import { urlHost, localAddress } from '../../cluster/addresses.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
 import {
   bareHost,
@@ -12,13 +12,13 @@ import {
   isPlainUrl,
 } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
-import { addedTlsDir, folderOf, type GivenPlaces, USUAL_PEER_PORT } from '../../cluster/places.js'
+import { addedTlsDir, parentOf, type GivenPaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { METRICS_PORT } from '../../etcd/flags/flags.js'
 import { QUOTA_FLAG } from '../../etcd/settings/quota.js'
 import { listensAt, resolveSettings } from '../../etcd/settings/settings.js'
 import { startsContainer, startSettings } from '../../etcd/unit/found-start.js'
-import { inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
+import { inputsFromUnit, settingsFromUnit } from '../../etcd/unit/read-unit.js'
 import { type FailureFacts, listOfProblems, type ProblemList } from '../../failure.js'
 
 /**
@@ -40,7 +40,7 @@ const urlsIn = (etcd: EtcdCandidate, flag: string): readonly URL[] =>
 const peerUrlsOfEtcd = (etcd: EtcdCandidate): readonly URL[] => {
   const advertised = urlsIn(etcd, 'initial-advertise-peer-urls')
   const settings =
-    etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsIn(etcd.unitText ?? '')
+    etcd.argv.length > 0 ? resolveSettings({ argv: etcd.argv }) : settingsFromUnit(etcd.unitText ?? '')
   const { hasOurNames, metricsPort, peerPort } = inputsFromUnit('', settings)
   const isOurs = etcd.serviceName !== undefined && hasOurNames && metricsPort !== undefined
   const moved = `https://${clientUrls(etcd)[0]?.hostname}:${peerPort}`
@@ -86,7 +86,7 @@ export const layoutInUnits = (
         found.clientPort === etcd.clientPort &&
         // The usual metrics port would be that of the host's first cluster.
         (found.metricsPort === undefined
-          ? etcd.peerPort === USUAL_PEER_PORT
+          ? etcd.peerPort === DEFAULT_PEER_PORT
           : found.metricsPort === METRICS_PORT),
     }
   })
@@ -119,7 +119,7 @@ export type Choice =
  */
 export const chooseCluster = (
   hosts: readonly HostEtcds[],
-  given: GivenPlaces,
+  given: GivenPaths,
   state: 'running' | 'running or stopped' = 'running',
 ): Choice => {
   if (hosts.every(({ etcds }) => etcds.length === 0)) {
@@ -140,7 +140,7 @@ export const chooseCluster = (
       : 'list the addresses that the members advertise in hosts, as ADDRESS ssh=HOST if the login is elsewhere, and check service-name, client-port and peer-port if they are set'
     return { kind: 'none', facts: { what, next, ...describeHosts(hosts) } }
   }
-  const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === USUAL_PEER_PORT)
+  const meant = filterEtcds(fitting, (etcd) => ports.size === 1 || peerPortOf(etcd) === DEFAULT_PEER_PORT)
   const running = filterEtcds(meant, (etcd) => etcd.running !== undefined)
   if (meant.every(({ etcds }) => etcds.length === 0) || running.some(({ etcds }) => etcds.length > 1)) {
     const what = 'the hosts have several etcd clusters'
@@ -167,7 +167,7 @@ export const chooseCluster = (
  */
 export const chooseClusterAtOtherPorts = (
   hosts: readonly HostEtcds[],
-  { clientPort, peerPort, ...given }: GivenPlaces,
+  { clientPort, peerPort, ...given }: GivenPaths,
   { layout, etcd: requested }: Pick<Desired, 'layout' | 'etcd'>,
 ): Choice | undefined => {
   if ((clientPort ?? peerPort) === undefined) return undefined
@@ -197,7 +197,7 @@ const advertisedHostnames = (etcd: EtcdCandidate): readonly string[] =>
 const advertisesHost = (etcd: EtcdCandidate, { member, aliases = [] }: HostEtcds): boolean =>
   advertisedHostnames(etcd).some(
     (hostname) =>
-      hostname === hostnameOf(member) || hostname === inUrl(member.address) || aliases.includes(hostname),
+      hostname === hostnameOf(member) || hostname === urlHost(member.address) || aliases.includes(hostname),
   )
 
 /** Returns the names that may be aliases of a member's IP address; none if an etcd advertises that itself. */
@@ -215,7 +215,7 @@ export const possibleAliases = (host: HostEtcds): readonly string[] =>
  */
 export const seemsMisaddressed = (
   hosts: readonly HostEtcds[],
-  given: GivenPlaces,
+  given: GivenPaths,
   peerPort: number,
 ): boolean =>
   hosts
@@ -230,7 +230,7 @@ export const seemsMisaddressed = (
         ),
     )
 
-const hasGivenPlaces = (etcd: EtcdCandidate, given: GivenPlaces): boolean =>
+const hasGivenPlaces = (etcd: EtcdCandidate, given: GivenPaths): boolean =>
   matchesGivenPort(peerUrlsOfEtcd(etcd), given.peerPort) &&
   matchesGivenPort(clientUrls(etcd), given.clientPort) &&
   (given.serviceName === undefined || given.serviceName === etcd.serviceName)
@@ -261,7 +261,7 @@ export const withAdvertisedUrls = (
   model: EtcdCandidate,
 ): Member => {
   const hostname = hostnameOf(member)
-  const forClients = member.peer === undefined ? hostname : inUrl(member.address)
+  const forClients = member.peer === undefined ? hostname : urlHost(member.address)
   const atAddress = (url: URL | undefined, at = hostname) => url && originOf(url, at)
   const best = (urls: readonly URL[], at = hostname) => {
     const url = urls.find((one) => one.hostname === at) ?? urls[0]
@@ -286,7 +286,7 @@ export const isLocalUrl = (url: string): boolean =>
  */
 export const withReachablePeerUrl = (member: Member, etcd: EtcdCandidate): Member => {
   const certificate = startSettings(etcd)?.value('peer-cert-file') ?? ''
-  const mayMove = isPlainUrl(member.peerUrl) || folderOf(certificate) === addedTlsDir(etcd.serviceName ?? '')
+  const mayMove = isPlainUrl(member.peerUrl) || parentOf(certificate) === addedTlsDir(etcd.serviceName ?? '')
   return mayMove && isLocalUrl(member.peerUrl) && !isLocalUrl(member.clientUrl)
     ? { ...member, peerUrl: originOf(new URL(member.peerUrl), new URL(member.clientUrl).hostname) }
     : member

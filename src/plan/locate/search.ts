@@ -6,7 +6,7 @@ import { type Desired, stayingAndLeavingMembers, isGiven } from '../../cluster/d
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isRestartOperation } from '../../cluster/operations.js'
-import { type GivenPlaces, overridePaths } from '../../cluster/places.js'
+import { type GivenPaths, overridePaths } from '../../cluster/paths.js'
 import { dormantOthers, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { managerOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
@@ -44,7 +44,7 @@ export const isTakeOverByInputs = (desired: Desired, hosts: readonly HostObserve
  * Checks whether a port but no `service-name` is given, and an etcd outside the observed service has a
  * member's address and port.
  */
-const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenPlaces): boolean =>
+const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenPaths): boolean =>
   given.serviceName === undefined &&
   (given.peerPort ?? given.clientPort) !== undefined &&
   stayingAndLeavingMembers(desired).some((member) =>
@@ -60,8 +60,8 @@ const isOtherServiceMeant = (desired: Desired, observed: Observed, given: GivenP
 export const placesToSearchFor = (
   desired: Desired,
   observed: Observed,
-  given: GivenPlaces,
-): GivenPlaces | undefined => {
+  given: GivenPaths,
+): GivenPaths | undefined => {
   const { hosts } = observed
   if (isOtherServiceMeant(desired, observed, given)) return given
   if (!isRestartOperation(desired.operation) && isTakeOverByInputs(desired, hosts)) return undefined

@@ -1,16 +1,16 @@
 /** Decides which binaries and certificates a host uses to query a cluster that was found on it. */
 import { X509Certificate } from 'node:crypto'
 import { isPlainUrl, type Member } from '../../cluster/member.js'
-import type { CheckedFile, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
+import type { CheckedFile, EtcdCandidate, FileToCheck } from '../../cluster/observed-host.js'
 import {
   tlsFilePaths,
-  folderOf,
-  type GivenPlaces,
+  parentOf,
+  type GivenPaths,
   type Discovery,
   type Tool,
-  type Toolkit,
+  type ClientTools,
   UNVERIFIED_TLS,
-} from '../../cluster/places.js'
+} from '../../cluster/paths.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
 import { settingsInConfig } from '../../etcd/settings/settings.js'
 import { listensOnlyPlain } from '../../etcd/settings/tls.js'
@@ -21,13 +21,13 @@ import { metricsUrlOf, quotaOf } from './places.js'
 /** Returns the candidate paths of a binary, in order of preference. */
 export const programPaths = (
   { running }: EtcdCandidate,
-  { binDir }: GivenPlaces,
+  { binDir }: GivenPaths,
   tool: Tool,
 ): readonly string[] => {
   if (binDir !== undefined) return [`${binDir}/${tool}`]
   const program = running?.program ?? ''
   if (tool === 'etcd') return [program]
-  return [...new Set([folderOf(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`)
+  return [...new Set([parentOf(program), '/usr/local/bin', '/usr/bin'])].map((folder) => `${folder}/${tool}`)
 }
 
 /**
@@ -44,7 +44,7 @@ const selfMadeFolder = (etcd: EtcdCandidate): string | undefined =>
  * `ca` and certificate-key `pairs` for querying it. `ca` and `pairs` come from `ca-dir` if given, else from
  * etcd's settings, the server's pair first.
  */
-const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPlaces) => {
+const tlsFiles = (etcd: EtcdCandidate, { caDir }: GivenPaths) => {
   const settings = startSettings(etcd)
   const path = (flag: string): string => settings?.path(flag) ?? ''
   const selfMadeIn = selfMadeFolder(etcd)
@@ -71,9 +71,9 @@ const separatePeerFiles = (etcd: EtcdCandidate): Record<'certificate' | 'ca', st
 }
 
 /** Returns the files that must be checked on the host before `decideDiscovery`. */
-export const wantedFiles = (etcd: EtcdCandidate, given: GivenPlaces): readonly WantedFile[] => {
+export const wantedFiles = (etcd: EtcdCandidate, given: GivenPaths): readonly FileToCheck[] => {
   const { served, trusted, ca, pairs } = tlsFiles(etcd, given)
-  const wanted = (kind: WantedFile['kind'], paths: readonly string[]) =>
+  const wanted = (kind: FileToCheck['kind'], paths: readonly string[]) =>
     [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
   const programs = (['etcd', 'etcdctl', 'etcdutl'] as const).flatMap((tool) =>
     programPaths(etcd, given, tool),
@@ -101,7 +101,7 @@ const pemAt = (files: Files, path: string): string => files.find((file) => file.
 export const decideDiscovery = (
   member: Member,
   etcd: EtcdCandidate | undefined,
-  given: GivenPlaces,
+  given: GivenPaths,
   files: Files,
 ): Discovery => {
   const { owner = '', serviceName, isPod } = etcd ?? {}
@@ -148,9 +148,9 @@ export const decideDiscovery = (
  */
 const choosePrograms = (
   etcd: EtcdCandidate,
-  given: GivenPlaces,
+  given: GivenPaths,
   files: Files,
-): Toolkit['programs'] | string => {
+): ClientTools['programs'] | string => {
   const find = (tool: Tool): string =>
     programPaths(etcd, given, tool).find((path) => isUsable(files, path)) ?? ''
   if (find('etcdctl') !== '')
@@ -166,7 +166,7 @@ const choosePrograms = (
  * Returns the CA file and the first certificate and key that etcd would accept from a client, or a clause on
  * why there are none.
  */
-const chooseTls = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolkit['tls'] | string => {
+const chooseTls = (etcd: EtcdCandidate, given: GivenPaths, files: Files): ClientTools['tls'] | string => {
   if (selfMadeFolder(etcd)) return UNVERIFIED_TLS
   const { trusted, ca, pairs } = tlsFiles(etcd, given)
   // Without a trusted CA, etcd asks for no client certificate.
@@ -191,7 +191,7 @@ const chooseTls = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolk
  * Returns the TLS files for a member that advertises plain HTTP and serves TLS too, if any fit. It and the
  * others are asked with them while plain HTTP ends.
  */
-const tlsBesidePlain = (etcd: EtcdCandidate, given: GivenPlaces, files: Files): Toolkit['tls'] => {
+const tlsBesidePlain = (etcd: EtcdCandidate, given: GivenPaths, files: Files): ClientTools['tls'] => {
   const urls = startSettings(etcd)?.urls('listen-client-urls') ?? []
   const tls = urls.some((url) => url.startsWith('https:')) ? chooseTls(etcd, given, files) : undefined
   return typeof tls === 'string' ? undefined : tls

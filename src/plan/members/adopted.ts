@@ -1,13 +1,14 @@
 /**
- * Adds to a change of members what another tool's layout needs. A blank host gets a copy of a member's files.
- * A host with that tool's unit keeps its files, and joins under a drop-in that is removed before it votes.
+ * Plans membership changes in an adopted cluster. A blank host gets a copy of the files of a running member,
+ * the "model". A host that has the other tool's unit keeps its files, and joins with a drop-in that is
+ * removed before the member is promoted.
  */
 import { showName } from '../../cluster/auth/users.js'
 import { type Desired, type EtcdFlag, lastFlag, type Layout } from '../../cluster/desired.js'
 import { firstStartPaths } from '../../cluster/facts/paths.js'
 import { bareHost, isIpAddress, isPlainUrl, type Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
-import { folderOf } from '../../cluster/places.js'
+import { parentOf } from '../../cluster/paths.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { readDropIn } from '../../etcd/drop-in/text.js'
 import { usesAutoTls } from '../../etcd/settings/in-force.js'
@@ -34,8 +35,8 @@ import {
 import {
   boundAddresses,
   chooseModelMember,
-  dataFolders,
-  fileFolders,
+  dataDirectories,
+  fileDirectories,
   layoutForNewMember,
   type Model,
   flagsDifferingFromModel,
@@ -45,9 +46,9 @@ import {
   usesDiscovery,
   withParents,
 } from './model.js'
-import { isUnitOfCluster } from './who-joins-and-leaves.js'
+import { isUnitOfCluster } from './membership-change.js'
 
-/** A member that joins, with the settings that name the members at its turn. */
+/** A joining member. `joinFlags` list the members that the cluster will have when it joins. */
 interface Joiner {
   readonly member: Member
   readonly joinFlags: readonly EtcdFlag[]
@@ -61,8 +62,8 @@ export interface PlannedSetup {
 }
 
 /**
- * Plans a joiner's host in another tool's layout: with the unit that it has, or with files like a running
- * member's. Findings say what prevents that. Undefined if it gets this action's layout.
+ * Plans the host of a joining member in another tool's layout: with its existing unit, or with a copy of a
+ * running member's files. Returns undefined if the member gets etcd-deploy's own layout.
  */
 export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner): PlannedSetup | undefined => {
   const { member, joinFlags, now } = joiner
@@ -84,10 +85,10 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
     now,
     flags: [...flagsDifferingFromModel(model, member, host, layout), ...joinFlags],
   }
-  const folders = foldersForNewMember(model, layout, fileFolders(model.host))
-  const copy = planFilesOfBlankHost(request, folders)
+  const directories = directoriesForNewMember(model, layout, fileDirectories(model.host))
+  const copy = planFilesOfBlankHost(request, directories)
   return {
-    setup: { layout, folders, copy, foreseen: forecastOfNewHost(request, copy) },
+    setup: { layout, folders: directories, copy, foreseen: forecastOfNewHost(request, copy) },
     findings: [
       ...blankHostFindings(request),
       ...unbindableFindings(member, host, request.flags),
@@ -96,7 +97,7 @@ export const planSetup = (desired: Desired, observed: Observed, joiner: Joiner):
   }
 }
 
-/** Reports a new member whose certificate names no user, as where each member has a name of its own. */
+/** Reports a new certificate whose common name is not an etcd user, as when each member has its own name. */
 const missingUserFindings = (
   { etcdUser }: Desired,
   { users }: Observed,
@@ -112,27 +113,29 @@ const missingUserFindings = (
 }
 
 /**
- * Returns the directories that a new member needs, and their parents: its data directories, and those in
- * `more` that exist on the host of `model`, the member whose setup is copied. Each directory gets the owner
- * and mode that it has on that host, or else a default.
+ * Returns the directories that a new member needs, and their parents: its data directories, and those of
+ * `otherPaths` that exist on the model's host. Each gets the owner and mode that it has there, or a default.
  */
-const foldersForNewMember = (
+const directoriesForNewMember = (
   model: Model | undefined,
   layout: Layout,
-  more: readonly string[],
+  otherPaths: readonly string[],
 ): MemberSetup['folders'] => {
   const { serviceUser, adopted } = layout
-  const data = dataFolders(layout)
-  return withParents([...data, ...more.filter((path) => pathFactAt(model?.host, path))]).map((path) => {
+  const data = dataDirectories(layout)
+  return withParents([...data, ...otherPaths.filter((path) => pathFactAt(model?.host, path))]).map((path) => {
     const fact = pathFactAt(model?.host, path)
-    const usual = data.includes(path)
+    const defaults = data.includes(path)
       ? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
       : { path, mode: '755', owner: 'root', group: 'root' }
     // The parent of a WAL directory may be shared with other programs.
-    const isEtcds =
+    const belongsToEtcd =
       path === layout.dataDir ||
       (data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser)
-    return { kind: isEtcds ? 'data' : 'folder', ...withPortableOwner(fact && !fact.isUnsafe ? fact : usual) }
+    return {
+      kind: belongsToEtcd ? 'data' : 'folder',
+      ...withPortableOwner(fact && !fact.isUnsafe ? fact : defaults),
+    }
   })
 }
 
@@ -167,7 +170,7 @@ const planJoinUnderExistingUnit = (
     problem: `cannot join under ${units[0]?.path}, because ${why}`,
     next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
   }))
-  const folders = host.hasMemberData ? [] : foldersForNewMember(model, layout, [])
+  const folders = host.hasMemberData ? [] : directoriesForNewMember(model, layout, [])
   return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } }
 }
 
@@ -182,7 +185,7 @@ const whyFilesCannotJoin = (
   const version = host.binaries.etcd?.version ?? ''
   const name = settings.get('name') ?? 'default'
   const certificate = host.files.peerCertificate
-  const isOfCluster =
+  const belongsToCluster =
     cluster &&
     (listedAt(cluster, member.peerUrl) !== undefined ||
       host.dataOf?.clusterId === cluster.clusterId ||
@@ -190,7 +193,7 @@ const whyFilesCannotJoin = (
       namesOnlyItself(settings, member))
   const address = bareHost(new URL(member.peerUrl).hostname)
   const reasons = [
-    ...when(!isOfCluster, `it lists no member of ${clusterNamed(cluster?.clusterId)}`),
+    ...when(!belongsToCluster, `it lists no member of ${clusterNamed(cluster?.clusterId)}`),
     ...when(
       version === '' ||
         (minorOf(version) !== minorOf(release.version) && !wasUpgradedFrom(release.version, host)),
@@ -223,7 +226,7 @@ const whyFilesCannotJoin = (
   return [...new Set(reasons)]
 }
 
-/** A member that this action has upgraded may rejoin a cluster that is still on the previous minor. */
+/** A member that etcd-deploy has upgraded may rejoin a cluster that is still on the previous minor. */
 const wasUpgradedFrom = (release: string, { binaries, adopted }: AdoptedMember): boolean =>
   readDropIn(adopted.override.unitText ?? '').program !== undefined &&
   compareMinors(binaries.etcd?.version ?? '', release) === 1
@@ -240,17 +243,17 @@ export const setupDifferences = (
   { name }: Member,
   { layout, copy }: MemberSetup,
 ): readonly Difference[] => {
-  const listed = (files: readonly { readonly path: string }[]): string =>
+  const listPaths = (files: readonly { readonly path: string }[]): string =>
     files.map(({ path }) => path).join(', ')
   const details: readonly (readonly [Aspect, string])[] = copy
     ? [
         ['user', copy.users.map((user) => `${user}, if missing`).join('; ')],
-        ['release', `etcd ${release.version} in ${folderOf(copy.program)}`],
+        ['release', `etcd ${release.version} in ${parentOf(copy.program)}`],
         [
           'certificate',
-          listed([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
+          listPaths([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
         ],
-        ['unit', `like those of ${copy.model}: ${listed([...copy.environmentFiles, ...copy.files])}`],
+        ['unit', `like those of ${copy.model}: ${listPaths([...copy.environmentFiles, ...copy.files])}`],
       ]
     : [
         [
@@ -277,7 +280,10 @@ export const copiedFileChanges = ({ name }: Member, setup: MemberSetup | undefin
  * Reports members that another tool has set up, unless their data has this cluster's ID and the ID of the
  * member that is listed at their peer URL.
  */
-export const unprovenMemberFindings = (observed: Observed, members: readonly Member[]): readonly Finding[] =>
+export const unverifiedMemberFindings = (
+  observed: Observed,
+  members: readonly Member[],
+): readonly Finding[] =>
   members.flatMap((member) => {
     const { adopted, dataOf } = hostOf(observed, member)
     const { cluster } = observed
@@ -314,7 +320,7 @@ export const membershipWarnings = (observed: Observed, change: MembershipChange)
   if (!hosts.some(isAdopted)) return wildcards
   const isNamedAfterMember = hosts.some(({ member, adopted }) =>
     [adopted?.layout.serviceName, adopted?.layout.dataDir].some(
-      (place) => member !== 'etcd' && place?.includes(member),
+      (nameOrPath) => member !== 'etcd' && nameOrPath?.includes(member),
     ),
   )
   return [

@@ -1,4 +1,4 @@
-/** Steps that only renew certificates, without a restart, because the member list cannot change before. */
+/** Plans the certificate renewals, without a restart, that must precede a change of the member list. */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -21,7 +21,7 @@ import type { Planned } from '../step.js'
 import { caChangeSteps } from '../steps/waypoints.js'
 import { uncoveredRoutes } from './networks.js'
 import { withOldAddresses } from './new-address.js'
-import { hostRole } from './who-joins-and-leaves.js'
+import { hostRole } from './membership-change.js'
 
 /**
  * Plans a step that only replaces the certificates that all members reject, if members are also to be added
@@ -29,18 +29,18 @@ import { hostRole } from './who-joins-and-leaves.js'
  * step is not needed or cannot help, and refuses if the hosts are not ready.
  */
 export const planRejectedCertificatesFirst = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   now: Date,
 ): Plan | undefined => {
-  const members = asked.members.filter((member) => isVoterWithData(observed, member))
+  const members = requested.members.filter((member) => isVoterWithData(observed, member))
   const listed = observed.cluster?.members ?? members
-  if (members.length === asked.members.length && members.length === listed.length) return undefined
+  if (members.length === requested.members.length && members.length === listed.length) return undefined
   // New certificates help only if enough members have data for a quorum.
-  const standing = observed.cluster === undefined ? findSurvivors(asked, observed) : undefined
-  if (observed.cluster === undefined && (standing === undefined || !hasDataForQuorum(standing)))
+  const survivors = observed.cluster === undefined ? findSurvivors(requested, observed) : undefined
+  if (observed.cluster === undefined && (survivors === undefined || !hasDataForQuorum(survivors)))
     return undefined
-  return planOnlyRenewals({ ...asked, members }, observed, now, ({ cutOff }) => cutOff)
+  return planOnlyRenewals({ ...requested, members }, observed, now, ({ cutOff }) => cutOff)
 }
 
 const isVoterWithData = (observed: Observed, member: Member): boolean => {
@@ -51,34 +51,37 @@ const isVoterWithData = (observed: Observed, member: Member): boolean => {
 }
 
 /**
- * Plans a step that only renews the certificates which a joining member would reject, also of members that
- * leave afterwards. Returns undefined if there are none, or no renewal helps now: the join is then refused
- * (`joinSourceFindings`).
+ * Plans a step that only renews the certificates that a joining member would reject, including those of
+ * members that are removed later. Returns undefined if there are none, or if a renewal would not help; in
+ * that case `joinSourceFindings` refuses the join.
  */
 export const planCertificatesBeforeJoins = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   now: Date,
 ): Planned | undefined => {
   const { cluster, networks } = observed
-  if (cluster === undefined || networks === undefined || asked.layouts) return undefined
-  const { leaving, prune, ...inputs } = asked
-  const everyone = { ...inputs, members: stayingAndLeavingMembers(asked) }
-  const coming = asked.members.filter((one) => typeof hostRole(asked, observed, cluster, one) === 'object')
-  const voters = withOldAddresses(everyone, findMovedMembers(everyone, observed)).members.filter((member) =>
-    isVoterWithData(observed, member),
+  if (cluster === undefined || networks === undefined || requested.layouts) return undefined
+  const { leaving, prune, ...inputs } = requested
+  const withLeaving = { ...inputs, members: stayingAndLeavingMembers(requested) }
+  const joining = requested.members.filter(
+    (one) => typeof hostRole(requested, observed, cluster, one) === 'object',
+  )
+  const voters = withOldAddresses(withLeaving, findMovedMembers(withLeaving, observed)).members.filter(
+    (member) => isVoterWithData(observed, member),
   )
   const members = voters.filter((member) => hostOf(observed, member).process !== undefined)
   const hosts = members.map((member) => hostOf(observed, member))
   // A stopped member that stays is started first.
-  const waits = voters.some(
+  const mustStartMemberFirst = voters.some(
     (one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name),
   )
-  if (coming.length === 0 || waits || caChangeSteps(asked, hosts, now) !== undefined) return undefined
+  if (joining.length === 0 || mustStartMemberFirst || caChangeSteps(requested, hosts, now) !== undefined)
+    return undefined
   const desired = { ...inputs, members }
   const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renew }) => {
     const { ips } = memberCertificateRequest({ ...desired, member }).sans
-    const routes = uncoveredRoutes(observed, member, namesOfCertificate(host.files.peerCertificate), coming)
+    const routes = uncoveredRoutes(observed, member, namesOfCertificate(host.files.peerCertificate), joining)
     return renew.length > 0 && routes.some(({ from }) => ips.includes(from))
   })
   return plan && { plan, desired }

@@ -1,9 +1,9 @@
-/** Plans the files that make a blank host like that of a member which another tool has set up. */
+/** Plans the files of a blank host by copying those of a running adopted member, the "model". */
 import type { AdoptedFile, Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { PathFact } from '../../cluster/facts/paths.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { overridePaths, unitName } from '../../cluster/places.js'
+import { overridePaths, unitName } from '../../cluster/paths.js'
 import { editConfigText } from '../../etcd/settings/config-keys.js'
 import { isOurOverrideFile } from '../../etcd/unit/foreign-start.js'
 import { quoteWord } from '../../etcd/unit/parse-unit.js'
@@ -23,7 +23,7 @@ import { withoutAddedTls } from '../state/added-tls.js'
 import { fitsOwnLayout } from '../state/adopted.js'
 import {
   environmentPaths,
-  type LayoutLike,
+  type CopiedLayout,
   type Model,
   prerequisitePaths,
   certificateRequestForNewMember,
@@ -38,7 +38,7 @@ export interface CopyRequest {
   readonly model: Model
   readonly member: Member
   readonly host: HostObserved
-  readonly layout: LayoutLike
+  readonly layout: CopiedLayout
   /** The settings that differ from the model's. */
   readonly flags: readonly EtcdFlag[]
   readonly now: Date
@@ -50,20 +50,20 @@ export const pathFactAt = (host: HostObserved | undefined, path: string): PathFa
 
 /** An owner or group without a name becomes root, because its ID means nothing on another host. */
 export const withPortableOwner = ({ path, mode, owner, group }: AdoptedFile): AdoptedFile => {
-  const named = (name: string): string => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name)
-  return { path, mode, owner: named(owner), group: named(group) }
+  const nameOrRoot = (name: string): string => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name)
+  return { path, mode, owner: nameOrRoot(owner), group: nameOrRoot(group) }
 }
 
 /** An empty `caPem` skips the trust check. */
 export const isCertificateValidFor = (member: Member, pem: string, caPem: string, now: Date): boolean => {
   const x509 = readCertificate(pem)?.x509
-  const named = isIpAddress(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address)
-  return named !== undefined && (daysLeft(pem, now) ?? -1) >= 0 && (caPem === '' || isTrustedBy(pem, caPem))
+  const match = isIpAddress(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address)
+  return match !== undefined && (daysLeft(pem, now) ?? -1) >= 0 && (caPem === '' || isTrustedBy(pem, caPem))
 }
 
 /**
  * Returns a new member's certificate, key and CA paths for each of its client and peer ports that has a
- * certificate. `pem` and `caPem` are those of the member that it is set up like.
+ * certificate. `pem` and `caPem` are the model's.
  */
 const tlsFilesByPort = ({
   model: { host },
@@ -93,18 +93,15 @@ const uniqueBy = <T>(all: readonly T[], keyOf: (one: T) => string): readonly T[]
 const hasCertificateAndKey = (host: HostObserved, { certificate, key }: TlsPort): boolean =>
   [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined)
 
-/**
- * Returns the certificates and keys that a new member's host lacks, each with its request, owner and mode.
- * Unlike the key of the member that it is set up like, a new key is never readable by everybody.
- */
+/** Returns the certificates and keys that a new member's host lacks, with request, owner and mode. */
 const certificatesToIssue = (request: CopyRequest): readonly NewPair[] =>
   uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-    const asked = certificateRequestForNewMember(request.desired, request.model, request, port.role)
-    if (asked === undefined || hasCertificateAndKey(request.host, port)) return []
-    // No new key is readable by everybody, even if the model's is. etcd may have needed that, so it owns it.
+    const wanted = certificateRequestForNewMember(request.desired, request.model, request, port.role)
+    if (wanted === undefined || hasCertificateAndKey(request.host, port)) return []
+    // A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
     const isPublic = /[4-7]$/.test(port.key.mode)
     const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key
-    return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: asked }
+    return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: wanted }
   })
 
 /** A config file that cannot be edited is returned with empty content. */
@@ -120,12 +117,12 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
   })
   return [
     ...configs.map(({ path, text }) => file(path, editConfigText(text, flagsFor(path)) ?? '')),
-    ...units.map(({ path, text }, at) => {
+    ...units.map(({ path, text }, index) => {
       const changed = withVariables(
         replaceFlagValues(withoutDataChecks(text, host.adopted.layout), flagsFor(path)),
-        at === units.length - 1 ? added : [],
+        index === units.length - 1 ? added : [],
       )
-      // Our drop-in records the URLs that were requested for its member.
+      // etcd-deploy's drop-in records the metrics URLs that were requested for its member.
       const isRecorded = metrics !== undefined && isOurOverrideFile({ path })
       return file(
         path,
@@ -136,10 +133,10 @@ const rewrittenStartFiles = ({ model: { host }, flags }: CopyRequest): readonly 
 }
 
 /**
- * Plans the users, binary, certificates and files that make a blank host like the host of a running adopted
- * member. The users include the owners of `folders`, which are created on the blank host.
+ * Plans the users, binary, certificates and files that make a blank host like the model's. The users include
+ * the owners of `directories`, which are created on the blank host.
  */
-export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly AdoptedFile[]): Copy => {
+export const planFilesOfBlankHost = (request: CopyRequest, directories: readonly AdoptedFile[]): Copy => {
   const { model, host, layout, flags } = request
   const pairs = certificatesToIssue(request)
   const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
@@ -150,7 +147,7 @@ export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly Ado
     .map(withPortableOwner)
   const files = rewrittenStartFiles(request)
   const owned = [
-    ...folders,
+    ...directories,
     ...pairs.flatMap(({ certificate, key }) => [certificate, key]),
     ...caFiles,
     ...environmentFiles,
@@ -173,10 +170,7 @@ export const planFilesOfBlankHost = (request: CopyRequest, folders: readonly Ado
   }
 }
 
-/**
- * Returns the reasons why a running member's unit and config files cannot be copied and edited to start a new
- * member, as clauses.
- */
+/** Returns the reasons why the model's unit and config files cannot be adapted for a new member. */
 const whyNotCopyable = ({ model: { host }, flags }: CopyRequest): readonly string[] => [
   ...when(!startsEtcd(host), 'its unit starts a script'),
   ...when(usesDiscovery(host), 'it finds its peers by discovery'),
@@ -197,7 +191,7 @@ const whyCertificateNotIssuable = (
   request: CopyRequest,
   { pem, caPem, certificate, key, ca }: TlsPort,
 ): string | undefined => {
-  const { issuerPem, caPem: given } = request.desired.certificates
+  const { issuerPem, caPem: inputCaPem } = request.desired.certificates
   const leaf = readCertificate(pem)
   const why = leaf ? whyNotReissuable(leaf) : 'cannot be read'
   if (why !== undefined) return `the certificate of ${request.model.member.name} ${why}`
@@ -209,9 +203,9 @@ const whyCertificateNotIssuable = (
   // A plan is often made in a job that does not have the key.
   if (issuerPem === undefined && request.desired.mode === 'do')
     return 'neither ca-key nor ca-sign-command is set'
-  if (caPem !== '' && !isTrustedBy((issuerPem ?? '') + given, caPem))
+  if (caPem !== '' && !isTrustedBy((issuerPem ?? '') + inputCaPem, caPem))
     return `${ca.path} does not trust the CA in ca-cert`
-  return isTrustedBy(pem, given) || isFromSameAuthority(pem, request.desired.certificates, caPem)
+  return isTrustedBy(pem, inputCaPem) || isFromSameAuthority(pem, request.desired.certificates, caPem)
     ? undefined
     : `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`
 }
@@ -250,7 +244,7 @@ const newMemberTlsFindings = (request: CopyRequest, port: TlsPort): readonly Hos
 export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] => {
   const { desired, model, member, host, layout } = request
   const { version } = desired.release
-  const program = pathFactAt(host, layout.adopted.program)
+  const binary = pathFactAt(host, layout.adopted.program)
   const findings = [
     ...whyNotCopyable(request).map((why) => ({
       kind: 'model-not-copyable' as const,
@@ -261,8 +255,8 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
       host.service.loadState === 'loaded',
       fileInTheWayFinding(unitName(layout), `does not advertise ${member.peerUrl}`),
     ),
-    ...(program && program.content.trim() !== version
-      ? [fileInTheWayFinding(program.path, `is not etcd ${version}`)]
+    ...(binary && binary.content.trim() !== version
+      ? [fileInTheWayFinding(binary.path, `is not etcd ${version}`)]
       : []),
     ...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
     ...prerequisitePaths(model.host)
@@ -276,10 +270,7 @@ export const blankHostFindings = (request: CopyRequest): readonly HostFinding[] 
   return uniqueBy(findings, ({ problem }) => problem)
 }
 
-/**
- * Returns the facts that a blank host will have once it runs its new member, with files made from those of a
- * running one. Later steps of the run are planned from them.
- */
+/** Returns the facts that a blank host will have once its member runs. Later steps are planned from them. */
 export const forecastOfNewHost = (
   { desired, model, host, layout, flags }: CopyRequest,
   { files, flags: inEnvironment }: Copy,

@@ -1,13 +1,13 @@
 /**
- * Derives the places and settings of a new member from a running member of another tool, its model. A second
- * member shows which names belong only to the model.
+ * Derives the paths and settings of a new member from a running adopted member, the "model". Comparing the
+ * model with a second member shows which file names and addresses are specific to one member.
  */
 import {
   allAddressesOf,
   bindAddresses,
   EVERY_ADDRESS,
   isLoopbackAddress,
-  standInAddress,
+  substituteAddress,
   withAddress,
 } from '../../cluster/addresses.js'
 import {
@@ -18,13 +18,13 @@ import {
   isGiven,
   type Layout,
 } from '../../cluster/desired.js'
-import { firstStartPaths, type PathQuestion } from '../../cluster/facts/paths.js'
+import { firstStartPaths, type PathQuery } from '../../cluster/facts/paths.js'
 import { bareHost, isIpAddress, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { folderOf, withoutEndingSlashes } from '../../cluster/places.js'
+import { parentOf, withoutTrailingSlashes } from '../../cluster/paths.js'
 import { isEveryAddress, socketsOf } from '../../etcd/settings/in-force.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
-import { foreignSettings, startLine } from '../../etcd/unit/foreign-start.js'
+import { foreignSettings, parseStartLine } from '../../etcd/unit/foreign-start.js'
 import { etcdCommand } from '../../etcd/unit/found-start.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { valuesInEffect } from '../../etcd/unit/rewrite-start.js'
@@ -42,9 +42,8 @@ export interface Model {
 }
 
 /**
- * Chooses the member that new ones are set up like: the first in `hosts` that another tool has set up under
- * the requested service name, runs with data, and is not still joining. The next such member comes with it,
- * to show which names differ between members.
+ * Chooses the model: the first adopted member in `hosts` that has the requested service name, runs with data,
+ * and has finished joining. The next such member becomes `second`.
  */
 export const chooseModelMember = (desired: Desired, hosts: readonly HostObserved[]): Model | undefined => {
   const [host, second] = hosts
@@ -64,7 +63,7 @@ export const nextStartSettings = (host: AdoptedMember): ReadonlyMap<string, stri
 
 /** Checks whether a unit starts etcd itself, and not a script whose settings are unknown. */
 export const startsEtcd = (host: AdoptedMember): boolean =>
-  startLine(startOf(host).units).program !== '' ||
+  parseStartLine(startOf(host).units).program !== '' ||
   etcdCommand(parseExecStart(host.service.unit?.text ?? '') ?? []) !== undefined
 
 /** Checks whether a member finds its peers by discovery. etcd then rejects `--initial-cluster`. */
@@ -75,21 +74,21 @@ export const usesDiscovery = (host: AdoptedMember): boolean =>
 
 /**
  * Adapts a file name or common name of the member `from` to the member `to`. It replaces only the part that
- * differs from `ofSecond`, the same name on a second member: beside `peer-b.pem`, `peer-a.pem` becomes
- * `peer-NAME.pem`.
+ * differs from `secondText`, the same name on a second member. For example, if the second member has
+ * `peer-b.pem`, then `peer-a.pem` becomes `peer-NAME.pem`.
  */
-export const renamedForMember = (text: string, ofSecond: string, from: Member, to: Member): string => {
-  if (text === ofSecond) return text
-  const own = (['name', 'address'] as const).find(
-    (key) => text.includes(from[key]) && !ofSecond.includes(from[key]),
+export const renamedForMember = (text: string, secondText: string, from: Member, to: Member): string => {
+  if (text === secondText) return text
+  const field = (['name', 'address'] as const).find(
+    (key) => text.includes(from[key]) && !secondText.includes(from[key]),
   )
-  if (own) return text.replaceAll(from[own], to[own])
-  const [words = [], others = []] = [text, ofSecond].map((one) => one.split(/([^a-z\d])/i))
-  const start = words.findIndex((word, at) => word !== others[at])
-  const end = words.findLastIndex((word, at) => word !== others.at(at - words.length))
+  if (field) return text.replaceAll(from[field], to[field])
+  const [parts = [], secondParts = []] = [text, secondText].map((one) => one.split(/([^a-z\d])/i))
+  const start = parts.findIndex((word, at) => word !== secondParts[at])
+  const end = parts.findLastIndex((word, at) => word !== secondParts.at(at - parts.length))
   return start < 0 || end < start
     ? text
-    : [...words.slice(0, start), to.name, ...words.slice(end + 1)].join('')
+    : [...parts.slice(0, start), to.name, ...parts.slice(end + 1)].join('')
 }
 
 const FILE_FLAGS = {
@@ -113,30 +112,31 @@ export const layoutForNewMember = (
   member: Member,
 ) => {
   const { layout } = model.host.adopted
-  const places = layout.adopted!
+  const installation = layout.adopted!
   const fileFor = (role: Role): AdoptedFile => {
-    const file = places.files[role]
-    const ofSecond = model.second?.adopted.layout.adopted?.files[role].path ?? ''
-    const folder = `${folderOf(file.path)}/`
-    if (file.path === '' || !ofSecond.startsWith(folder)) return file
+    const file = installation.files[role]
+    const secondPath = model.second?.adopted.layout.adopted?.files[role].path ?? ''
+    const directory = `${parentOf(file.path)}/`
+    if (file.path === '' || !secondPath.startsWith(directory)) return file
     const name = renamedForMember(
-      file.path.slice(folder.length),
-      ofSecond.slice(folder.length),
+      file.path.slice(directory.length),
+      secondPath.slice(directory.length),
       model.member,
       member,
     )
-    return { ...file, path: folder + name }
+    return { ...file, path: directory + name }
   }
-  const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)])) as typeof places.files
-  const distinct = (all: typeof files): number => new Set(ROLES.map((role) => all[role].path)).size
-  // Members with unrelated file names could give a key the name of its certificate.
-  const adopted = distinct(files) === distinct(places.files) ? { ...places, files } : places
+  const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)])) as typeof installation.files
+  const countPaths = (all: typeof files): number => new Set(ROLES.map((role) => all[role].path)).size
+  // If the members' file names are unrelated, renaming could give a key the same path as its certificate.
+  const adopted =
+    countPaths(files) === countPaths(installation.files) ? { ...installation, files } : installation
   return { ...layout, dataDir, walDir, adopted } satisfies Layout
 }
 
-export type LayoutLike = ReturnType<typeof layoutForNewMember>
+export type CopiedLayout = ReturnType<typeof layoutForNewMember>
 
-const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/
+const LOOPBACK_OR_WILDCARD = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/
 
 /**
  * Returns the IP addresses of a new member: its address if that is one, or else those that its name resolves
@@ -152,20 +152,23 @@ export const boundAddresses = (host: HostObserved | undefined): readonly string[
     .map(({ address }) => address)
     .filter((address) => !isLoopbackAddress(address) && !isEveryAddress(address))
 
-const addressOfSameFamily = (theirs: string, addresses: readonly string[]): string | undefined =>
-  addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0]
+const addressOfSameFamily = (modelAddress: string, addresses: readonly string[]): string | undefined =>
+  addresses.find((address) => address.includes(':') === modelAddress.includes(':')) ?? addresses[0]
 
-/** Returns the addresses that `listen=` and `peer=` give a flag of URLs; undefined if they give none. */
+/** Returns the addresses that `listen=` and `peer=` in `hosts` set for a URL flag, if any. */
 const givenAddressesFor = (member: Member, flag: string): readonly string[] | undefined => {
-  const standIn = standInAddress(member)
+  const standIn = substituteAddress(member)
   if (!flag.startsWith('listen-')) return member.peer === undefined ? undefined : [member.address]
   if (flag.startsWith('listen-client-')) return member.listen
   if (flag === 'listen-peer-urls' && member.peer !== undefined) return bindAddresses(member).peer.slice(0, 1)
   return standIn === undefined ? undefined : [standIn]
 }
 
-/** Returns URLs like another member's, at these addresses. One on loopback stays, unless all are taken. */
-const urlsAtGiven = (url: string, addresses: readonly string[]): readonly string[] => {
+/**
+ * Returns the model's URL at each of `addresses`. A loopback URL stays as it is, unless it uses HTTPS and
+ * `addresses` includes the wildcard.
+ */
+const urlsAtAddresses = (url: string, addresses: readonly string[]): readonly string[] => {
   if (!url.startsWith('http') || !URL.canParse(url)) return [url]
   const staysLocal = isLoopbackAddress(bareHost(new URL(url).hostname))
   if (staysLocal)
@@ -185,11 +188,12 @@ const urlsForNewMember = (
   { name, value }: EtcdFlag,
 ): string => {
   const given = givenAddressesFor(member, name)
-  if (given) return [...new Set(value.split(',').flatMap((url) => urlsAtGiven(url.trim(), given)))].join(',')
-  const own = (theirs: string): string => {
+  if (given)
+    return [...new Set(value.split(',').flatMap((url) => urlsAtAddresses(url.trim(), given)))].join(',')
+  const replaceHost = (modelAddress: string): string => {
     if (!name.startsWith('listen-')) return new URL(member.peerUrl).hostname
     // etcd listens only at IP addresses.
-    const address = addressOfSameFamily(theirs, addresses) ?? '0.0.0.0'
+    const address = addressOfSameFamily(modelAddress, addresses) ?? '0.0.0.0'
     return address.includes(':') ? `[${address}]` : address
   }
   const urls = value
@@ -197,12 +201,14 @@ const urlsForNewMember = (
     .map((url) =>
       url
         .trim()
-        .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own(host))),
+        .replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) =>
+          LOOPBACK_OR_WILDCARD.test(host) ? host : replaceHost(host),
+        ),
     )
   const portOf = (url: string): string => url.slice(url.lastIndexOf(':'))
-  const everywhere = (url: string) =>
+  const findWildcardUrl = (url: string) =>
     urls.find((one) => one === `${url.split('//')[0]}//0.0.0.0${portOf(url)}`)
-  return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',')
+  return [...new Set(urls.map((url) => findWildcardUrl(url) ?? url))].join(',')
 }
 
 /**
@@ -213,7 +219,7 @@ export const flagsDifferingFromModel = (
   model: Model,
   member: Member,
   host: HostObserved,
-  layout: LayoutLike,
+  layout: CopiedLayout,
 ): readonly EtcdFlag[] => {
   const settings = nextStartSettings(model.host)
   const urls = [...settings].filter(([name]) => /^(?:listen|advertise)-.*-urls$/.test(name))
@@ -237,26 +243,28 @@ export const flagsDifferingFromModel = (
 export const certificateRequestForNewMember = (
   desired: Desired,
   { member: from, host, second }: Model,
-  { member, host: blank }: { readonly member: Member; readonly host: HostObserved },
+  { member, host: newHost }: { readonly member: Member; readonly host: HostObserved },
   role: 'serverCertificate' | 'peerCertificate',
 ): CertificateRequest | undefined => {
   const [leaf, other] = [host, second].map((one) => readCertificate(one?.files[role]?.text ?? ''))
   if (leaf === undefined) return undefined
   const { sans, subject, key } = desired.certificates
-  const [ofModel = [], ofSecond = []] = [host, second].map(boundAddresses)
-  const bound = [...ofModel, ...ofSecond].filter((one) => ofModel.includes(one) !== ofSecond.includes(one))
-  const taken = [
+  const [modelAddresses = [], secondAddresses = []] = [host, second].map(boundAddresses)
+  const bound = [...modelAddresses, ...secondAddresses].filter(
+    (one) => modelAddresses.includes(one) !== secondAddresses.includes(one),
+  )
+  const memberSpecific = [
     ...stayingAndLeavingMembers(desired).flatMap(({ name, address }) => [name, address]),
     ...bound,
   ]
   const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips]
   const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter(
-    (name) => taken.includes(name) || !shared.includes(name),
+    (name) => memberSpecific.includes(name) || !shared.includes(name),
   )
   const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name)
   const addresses = leaf.sans.ips
     .filter((ip) => dropped.includes(ip) && !isLoopbackAddress(ip))
-    .flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, blank)) ?? [])
+    .flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, newHost)) ?? [])
   const add = [...new Set([...allAddressesOf(member), ...addresses]), ...when(hasName, member.name), ...sans]
   const request = requestLike(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add })
   const commonName = (text: string): string =>
@@ -282,15 +290,14 @@ const unitValues = ({ service, adopted: { layout } }: AdoptedMember, key: string
 }
 
 const unitPaths = (host: AdoptedMember, key: string): readonly string[] =>
-  unitValues(host, key).map((value) => withoutEndingSlashes(value.replace(/^-/, '')))
+  unitValues(host, key).map((value) => withoutTrailingSlashes(value.replace(/^-/, '')))
 
 /** Returns the paths of a member's environment files, which may be missing. */
 export const environmentPaths = (host: AdoptedMember): readonly string[] => unitPaths(host, 'EnvironmentFile')
 
 /**
- * Returns the files that configure the start of another tool's member, including those that this action
- * added: its `configs`, and as `units` its drop-ins followed by its unit. Drop-ins for all services are left
- * out.
+ * Returns the files that configure the start of an adopted member, including those that etcd-deploy added.
+ * `units` has the drop-ins, followed by the unit. Drop-ins that apply to all services are omitted.
  */
 export const startFiles = (host: AdoptedMember) => {
   const { units, configs = [] } = startOf(host)
@@ -319,14 +326,14 @@ export const prerequisitePaths = (host: AdoptedMember): readonly string[] => {
 /**
  * Includes the parent of a separate WAL directory, because etcd creates the WAL directory there by a rename.
  */
-export const dataFolders = ({ dataDir, walDir }: Layout): readonly string[] =>
-  walDir === '' ? [dataDir] : [dataDir, folderOf(walDir)]
+export const dataDirectories = ({ dataDir, walDir }: Layout): readonly string[] =>
+  walDir === '' ? [dataDir] : [dataDir, parentOf(walDir)]
 
 /** Each parent directory comes before its children. */
-export const withParents = (folders: readonly string[]): readonly string[] => {
+export const withParents = (directories: readonly string[]): readonly string[] => {
   const chain = (path: string): readonly string[] =>
-    /^\/./.test(path) ? [...chain(folderOf(path)), path] : []
-  return [...new Set(folders.flatMap(chain))]
+    /^\/./.test(path) ? [...chain(parentOf(path)), path] : []
+  return [...new Set(directories.flatMap(chain))]
 }
 
 const copiedPaths = (host: AdoptedMember): readonly string[] => {
@@ -334,43 +341,46 @@ const copiedPaths = (host: AdoptedMember): readonly string[] => {
   return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)]
 }
 
-export const fileFolders = (host: AdoptedMember): readonly string[] => {
+export const fileDirectories = (host: AdoptedMember): readonly string[] => {
   const { program, layout } = host.adopted
   const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '')
   const logs = nextStartSettings(host).get('log-outputs')?.split(',') ?? []
   return [
-    ...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(folderOf),
+    ...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(parentOf),
     ...unitPaths(host, 'WorkingDirectory'),
   ]
 }
 
-const questionsAboutPaths = (kind: PathQuestion['kind'], paths: readonly string[]): readonly PathQuestion[] =>
+const toPathQueries = (kind: PathQuery['kind'], paths: readonly string[]): readonly PathQuery[] =>
   [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }))
 
 /**
- * Returns, for each host, the paths that an observation must read before a new member can be set up like a
- * running adopted member. All lists are empty if every member has data, or if no such member runs.
+ * Returns, for each host, the paths that an observation must read before a new member can be copied from the
+ * model. All lists are empty if every member has data, or if there is no model.
  */
-export const pathQuestions = (
+export const pathsToObserve = (
   desired: Desired,
   hosts: readonly HostObserved[],
-): readonly (readonly PathQuestion[])[] => {
-  const joinsOn = ({ member, hasMemberData }: HostObserved) =>
+): readonly (readonly PathQuery[])[] => {
+  const joiningMemberOn = ({ member, hasMemberData }: HostObserved) =>
     desired.members.find(({ name }) => name === member && !hasMemberData)
-  const model = hosts.some(joinsOn) ? chooseModelMember(desired, hosts) : undefined
+  const model = hosts.some(joiningMemberOn) ? chooseModelMember(desired, hosts) : undefined
   return hosts.map((host) => {
     if (model?.host === host) {
-      const folders = withParents([...dataFolders(model.host.adopted.layout), ...fileFolders(model.host)])
-      return questionsAboutPaths('entry', [...folders, ...copiedPaths(model.host)])
+      const directories = withParents([
+        ...dataDirectories(model.host.adopted.layout),
+        ...fileDirectories(model.host),
+      ])
+      return toPathQueries('entry', [...directories, ...copiedPaths(model.host)])
     }
-    const member = joinsOn(host)
+    const member = joiningMemberOn(host)
     if (!model || !member || host.adopted) return []
     const { files } = layoutForNewMember(desired, model, member).adopted
     const pathsOf = (...roles: Role[]) => roles.map((role) => files[role].path)
     return [
-      ...questionsAboutPaths('program', [model.host.adopted.program.path]),
-      ...questionsAboutPaths('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
-      ...questionsAboutPaths('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisitePaths(model.host)]),
+      ...toPathQueries('program', [model.host.adopted.program.path]),
+      ...toPathQueries('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
+      ...toPathQueries('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisitePaths(model.host)]),
     ]
   })
 }

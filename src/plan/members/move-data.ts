@@ -3,7 +3,7 @@ import { type Desired, stayingAndLeavingMembers, layoutOf } from '../../cluster/
 import { type Member, hasPeerUrl, isPlainUrl } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
-import { type FolderMove, walFolder } from '../../cluster/places.js'
+import { type DirectoryMove, walDirFlag } from '../../cluster/paths.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { listensAt, runningSettings, serviceSettings } from '../../etcd/settings/settings.js'
@@ -28,7 +28,7 @@ import { changesOnlyScheme, type Moved } from '../state/moved-members.js'
 import { servedVersion } from '../state/versions.js'
 import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { memberChangeFindings } from './plan-members.js'
-import { membershipChange } from './who-joins-and-leaves.js'
+import { membershipChange } from './membership-change.js'
 
 /** A member's `--data-dir` and `--wal-dir`. */
 interface Directories {
@@ -38,30 +38,31 @@ interface Directories {
 }
 
 /**
- * Returns the members whose data or WAL must move to the requested directories; none without `move-data`. If
- * there are any, it adds members that an interrupted run has moved and left stopped, which must serve before
- * another is stopped.
+ * Returns the members whose data or WAL must move to the requested directories; none without `move-data`.
+ * If any must move, the result includes members that an interrupted run moved and left stopped, because they
+ * must serve again before another member is stopped.
  */
 export const findDataMoves = (desired: Desired, observed: Observed): readonly Relocated[] => {
   const { cluster } = observed
   if (cluster === undefined || desired.moveData !== true) return []
-  const to: Directories = { data: desired.layout.dataDir, log: walFolder(desired.layout) }
-  const found = desired.members.flatMap((member) => {
+  const to: Directories = { data: desired.layout.dataDir, log: walDirFlag(desired.layout) }
+  const candidates = desired.members.flatMap((member) => {
     const host = hostOf(observed, member)
-    // Moving the data of another tool's member would write our unit. Its differences name `layout: own`.
+    // A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
     const from = layoutOf(desired, member).adopted ? undefined : currentDirectories(host)
     if (from === undefined || listedAt(cluster, member.peerUrl) === undefined) return []
     const moves = movesBetween(from, to)
-    const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)
-    return when(moves.length > 0 || waits, { member, moves })
+    const isLeftStopped =
+      host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host)
+    return when(moves.length > 0 || isLeftStopped, { member, moves })
   })
-  return found.some(({ moves }) => moves.length > 0) ? found : []
+  return candidates.some(({ moves }) => moves.length > 0) ? candidates : []
 }
 
 /**
- * Refuses a run without `move-data` (the caller checks that) if running members have other directories than
- * requested, and these differ between members or members are added or removed. Undefined if
- * `membershipChange` finds a change all the same.
+ * Refuses the run if running members have other directories than requested, and either their directories
+ * differ from each other or members are added or removed. Call this only if `move-data` is not set. Returns
+ * undefined if `membershipChange` can still plan a change.
  */
 export const refusalWithoutMoveData = (desired: Desired, observed: Observed): Plan | undefined => {
   const { cluster } = observed
@@ -110,12 +111,12 @@ const currentDirectories = (host: HostObserved): Directories | undefined => {
 }
 
 /** A WAL inside the data directory moves with the data. */
-const movesBetween = (from: Directories, to: Directories): readonly FolderMove[] => {
+const movesBetween = (from: Directories, to: Directories): readonly DirectoryMove[] => {
   const inside = `${to.data}/member/wal`
-  const [now, then] = [from.log || inside, to.log || inside]
+  const [oldWal, newWal] = [from.log || inside, to.log || inside]
   return [
     ...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`] as const]),
-    ...(now === then ? [] : [[now, then] as const]),
+    ...(oldWal === newWal ? [] : [[oldWal, newWal] as const]),
   ]
 }
 
@@ -131,7 +132,7 @@ export const planDataMoves = (
     ({ name, peerUrl }) => !names.includes(name) && listedAt(observed.cluster!, peerUrl) !== undefined,
   )
   const hosts = relocated.map(({ member }) => hostOf(observed, member))
-  const runs = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
+  const runningVersion = lowestVersion(hosts.map((host) => servedVersion(host, observed.cluster)))
   const findings = [
     ...hosts.flatMap((host) => missingDataFindings(desired, host)),
     ...relocated.flatMap(({ member, moves }) =>
@@ -141,9 +142,9 @@ export const planDataMoves = (
     ...learnerDuringMoveFindings(observed.cluster!),
     ...listedElsewhereFindings(desired, observed),
     // The members are started again on the release that they had.
-    ...(runs === ''
+    ...(runningVersion === ''
       ? []
-      : unknownFlagFindings(desired, runs, 'move the data first, and set it in a run after that')),
+      : unknownFlagFindings(desired, runningVersion, 'move the data first, and set it in a run after that')),
     ...relocated.flatMap(({ member }) =>
       withSubject(aboutMembers(member.name), flagValueFindings(desired, member, hostOf(observed, member))),
     ),
@@ -152,7 +153,7 @@ export const planDataMoves = (
       joining: [],
       leaving: [],
       findings: [],
-      asked: '',
+      requestedVersion: '',
     }),
     ...notInHostsDuringMoveFindings(desired, observed, observed.cluster!),
     ...downtimeFindings(desired.roll, {
@@ -191,11 +192,11 @@ export const planDataMoves = (
   }
 }
 
-const WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }
+const DEPLOY_WITH_OLD_DIRECTORIES: AdvisedRun = { asBefore: ['data-dir', 'wal-dir'], isFirst: true }
 
-const ADDRESS_FIRST: Remedy = {
+const CHANGE_ADDRESS_FIRST: Remedy = {
   next: 'its name is in hosts with another address: first deploy with the old data-dir and wal-dir, then move the data',
-  advice: WITH_OLD_DIRECTORIES,
+  advice: DEPLOY_WITH_OLD_DIRECTORIES,
 }
 
 /** The health checks of a data move would stop at a listed member that is not in `hosts`. */
@@ -214,14 +215,17 @@ const notInHostsDuringMoveFindings = (
       problem:
         'is in the member list but not in hosts, and data is moved only while every member can be checked',
       next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
-      ...(stayingAndLeavingMembers(desired).some((member) => seemsMeantBy(member, row)) && ADDRESS_FIRST),
-      ...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : remedyWithoutData(observed, row)),
+      ...(stayingAndLeavingMembers(desired).some((member) => seemsMeantBy(member, row)) &&
+        CHANGE_ADDRESS_FIRST),
+      ...(desired.prune === true
+        ? { advice: DEPLOY_WITH_OLD_DIRECTORIES }
+        : remedyWithoutData(observed, row)),
       ...remedyAtOldPort(desired, row),
     }))
 
 /**
  * Reports members that do not listen at their listed peer URL, because their restart at a new address was
- * reverted. The others cannot connect to them.
+ * rolled back. The other members cannot connect to them.
  */
 const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   desired.members
@@ -232,7 +236,7 @@ const listedElsewhereFindings = (desired: Desired, observed: Observed): readonly
       about: aboutMembers(name),
       problem: `is listed at ${peerUrl} but does not listen there yet, and data is moved only while all members reach each other`,
       next: 'first deploy with the old data-dir and wal-dir, which restarts it there',
-      advice: WITH_OLD_DIRECTORIES,
+      advice: DEPLOY_WITH_OLD_DIRECTORIES,
     }))
 
 /**
@@ -247,7 +251,7 @@ const learnerDuringMoveFindings = ({ members }: ClusterObserved): readonly Findi
       about: { kind: 'listed', row },
       problem: 'is a learner, and data is moved only while every member votes',
       next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
-      advice: WITH_OLD_DIRECTORIES,
+      advice: DEPLOY_WITH_OLD_DIRECTORIES,
     }))
 
 /**
@@ -280,12 +284,12 @@ const missingDataFindings = (
     about: aboutMembers(member),
     problem: `has no data in its old directory or in ${layout.dataDir}`,
     next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
-    advice: WITH_OLD_DIRECTORIES,
+    advice: DEPLOY_WITH_OLD_DIRECTORIES,
   })
 
 /**
  * Plans the step that corrects the member list for members that already serve at a new address; undefined if
- * there are none. An interrupted run or a manual change leaves them so. Nothing is restarted.
+ * there are none. An interrupted run or a manual change can leave that state. Nothing is restarted.
  */
 export const planAddressCorrection = (
   desired: Desired,
@@ -295,15 +299,16 @@ export const planAddressCorrection = (
   const unlisted = moved.filter(({ member, row, up }) => {
     const settings = runningSettings(hostOf(observed, member))
     if (!up || settings === undefined) return false
-    // Its host has reverted a restart with TLS, or the run ended before that restart.
+    // The host may have rolled back the restart with TLS, or the run may have ended before that restart.
     if (changesOnlyScheme({ member, row })) {
       const listeners = urlsInEffect(settings.known, 'listen-peer-urls')
       return listeners.some((url) => isPlainUrl(url) === isPlainUrl(member.peerUrl))
     }
-    const isIn = (flag: string): boolean => hasPeerUrl({ peerUrls: settings.urls(flag) }, member.peerUrl)
+    const flagHasPeerUrl = (flag: string): boolean =>
+      hasPeerUrl({ peerUrls: settings.urls(flag) }, member.peerUrl)
     // A member with TLS that listens on all addresses may not have a certificate for the new one yet.
-    const isPlain = isPlainUrl(member.peerUrl) && isIn('initial-advertise-peer-urls')
-    return isPlain ? listensAt(settings, member.peerUrl) : isIn('listen-peer-urls')
+    const isPlain = isPlainUrl(member.peerUrl) && flagHasPeerUrl('initial-advertise-peer-urls')
+    return isPlain ? listensAt(settings, member.peerUrl) : flagHasPeerUrl('listen-peer-urls')
   })
   if (unlisted.length === 0) return undefined
   const { clusterId } = observed.cluster!

@@ -1,15 +1,15 @@
 /*
- * Members in several networks. A member accepts a peer only from an address in that peer's certificate
- * (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's host chooses that address by its
- * routes. So a certificate follows the routes to where the others are, and to where they will be.
+ * Checks for members in several networks. A member accepts a peer only from an address in that peer's
+ * certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's routes determine that
+ * source address. A certificate must therefore cover the routes to all current and future peer addresses.
  */
 import {
   allAddressesOf,
-  hasAddressWords,
+  hasAddressOptions,
   type HostNetwork,
   localAddress,
   peerAddressOf,
-  standInAddress,
+  substituteAddress,
 } from '../../cluster/addresses.js'
 import {
   type Desired,
@@ -36,84 +36,84 @@ import { startFlagsOf } from '../state/added-tls.js'
 import { isAdopted, orOwnLayout } from '../state/adopted.js'
 import { unitTextOf } from '../state/current-member.js'
 import { hostOf } from '../state/hosts.js'
-import { isCoveredNow } from './new-address.js'
+import { isInPeerCertificate } from './new-address.js'
 
 const routesFrom = ({ networks }: Observed, { name }: Member) =>
   networks?.find(({ member }) => member === name)?.routes ?? []
 
 /**
- * Returns the inputs with the addresses that each member's certificate must keep, because its host connects
- * from them to where another member is, or will be. No address is added on the word of a host alone.
+ * Adds to each member the source addresses that its certificate must keep, because its host connects from
+ * them to a current or future peer. A host's routes alone never add an address that the certificate lacks.
  */
-export const withSourcesKept = (asked: Desired, observed: Observed): Desired => {
-  if (observed.networks === undefined) return asked
-  const everyone = stayingAndLeavingMembers(asked)
+export const withSourceAddressesKept = (requested: Desired, observed: Observed): Desired => {
+  if (observed.networks === undefined) return requested
+  const everyone = stayingAndLeavingMembers(requested)
   const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls)
   const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listed].map((peerUrl) =>
     peerAddressOf({ peerUrl }),
   )
-  const withSources = (member: Member): Member => {
+  const withSourceAddresses = (member: Member): Member => {
     const kept = routesFrom(observed, member)
-      .filter(({ to, from }) => peers.includes(to) && isCoveredNow(observed, member, from))
+      .filter(({ to, from }) => peers.includes(to) && isInPeerCertificate(observed, member, from))
       .flatMap(({ from }) => when(!allAddressesOf(member).includes(from), from))
     return kept.length === 0
       ? member
       : { ...member, sources: [...new Set([...(member.sources ?? []), ...kept])] }
   }
-  return withMembersReplaced(asked, everyone.map(withSources))
+  return withMembersReplaced(requested, everyone.map(withSourceAddresses))
 }
 
 const getsOtherAddresses = (member: Member, host: HostObserved): boolean =>
   !host.hasMemberData || !hasAddressesOf(unitTextOf(host), member)
 
 /**
- * Reports what is wrong with the members' addresses: a host lacks one, another tool's member does not have
- * those of `listen=` or `peer=`, or members could not connect. Call `withSourcesKept` first.
+ * Reports problems with the members' addresses: a host lacks an address, an adopted member does not match
+ * `listen=` or `peer=`, or members could not connect. Call `withSourceAddressesKept` first.
  */
 export const networkFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
-  const isTheirs = (member: Member): boolean => keepsOtherLayout(desired, hostOf(observed, member))
-  const ours = desired.members.filter((member) => !isTheirs(member))
-  const changing = ours.filter((member) => getsOtherAddresses(member, hostOf(observed, member)))
-  const about = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
+  const staysAdopted = (member: Member): boolean => keepsOtherLayout(desired, hostOf(observed, member))
+  const managed = desired.members.filter((member) => !staysAdopted(member))
+  const changing = managed.filter((member) => getsOtherAddresses(member, hostOf(observed, member)))
+  const findingsFor = (members: readonly Member[], find: (member: Member) => readonly HostFinding[]) =>
     members.flatMap((member) => withSubject(aboutMembers(member.name), find(member)))
-  const ofHosts = [
+  const hostFindings = [
     ...unresolvedNameFindings(desired, observed),
-    ...about(desired.members.filter(isTheirs), (member) =>
-      theirAddressFindings(member, hostOf(observed, member)),
+    ...findingsFor(desired.members.filter(staysAdopted), (member) =>
+      adoptedAddressFindings(member, hostOf(observed, member)),
     ),
-    ...about(ours, (member) => localListenerFindings(desired, member)),
-    ...about(desired.members, (member) =>
-      firstStartFindings(desired, member, hostOf(observed, member), isTheirs(member)),
+    ...findingsFor(managed, (member) => localListenerFindings(desired, member)),
+    ...findingsFor(desired.members, (member) =>
+      firstStartFindings(desired, member, hostOf(observed, member), staysAdopted(member)),
     ),
-    ...about(changing, (member) => listenFindings(member, hostOf(observed, member))),
+    ...findingsFor(changing, (member) => listenFindings(member, hostOf(observed, member))),
   ]
-  if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined) return ofHosts
-  // New members have a check of their own, which knows who is lost.
+  if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined) return hostFindings
+  // New members are checked separately, by code that knows which members are lost.
   const moving = changing.filter((member) => hostOf(observed, member).hasMemberData)
   const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to))
   return [
     ...reachabilityFindings(desired.members, { ...observed, links }),
     ...(desired.layouts
       ? []
-      : about(ours, (member) =>
-          sourceFindings(desired, observed, member, desired.members, { mayMove: true }),
+      : findingsFor(managed, (member) =>
+          sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }),
         )),
   ]
 }
 
 /**
- * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses.
- * `planSetup` does that for a blank host in another tool's layout, whose flags only it knows.
+ * Reports the addresses that a member could not bind, if it is new, restored, or gets other addresses. A
+ * blank host in an adopted cluster is checked by `planSetup`, which computes its flags.
  */
 const firstStartFindings = (
   desired: Desired,
   member: Member,
   host: HostObserved,
-  isTheirs: boolean,
+  staysAdopted: boolean,
 ): readonly HostFinding[] => {
   if (host.addresses === undefined || host.runBy !== undefined) return []
   const startsAnew = desired.operation === 'restore' || !host.hasMemberData
-  if (isTheirs && isAdopted(host)) {
+  if (staysAdopted && isAdopted(host)) {
     const next = 'correct that with the tool that set it up, or give the host that address'
     return startsAnew
       ? unbindableFindings(member, host, startFlagsOf(host)).map((one) => ({ ...one, next }))
@@ -135,8 +135,8 @@ const listenFindings = (member: Member, host: HostObserved): readonly HostFindin
 }
 
 /**
- * Reports a member in this action's layout whose other listeners take the socket of `local-http-listener`.
- * etcd shares a socket between two schemes only if both URLs spell its address alike.
+ * Reports a member in etcd-deploy's layout whose other listeners take the socket of `local-http-listener`.
+ * etcd shares a socket between two schemes only if both URLs spell its address the same way.
  */
 const localListenerFindings = (desired: Desired, member: Member): readonly HostFinding[] => {
   const { localHttpListener, clientPort } = desired.etcd
@@ -162,17 +162,17 @@ export const uncoveredRoutes = (
 }
 
 /**
- * Returns a route over which `peers` are sure to reject a certificate with `names`. They see another address
- * if the host is behind NAT, and look up DNS names, so nothing is sure in those cases.
+ * Returns a route over which `peers` will certainly reject a certificate with `names`. Returns undefined if
+ * that cannot be known: behind NAT the peers see another address, and they resolve DNS names themselves.
  */
 const rejectedRoute: (
   ...route: Parameters<typeof uncoveredRoutes>
 ) => HostNetwork['routes'][number] | undefined = (observed, member, names, peers) => {
-  const isLookedUp = names.some((name) => name !== 'localhost' && !isIpAddress(name))
+  const hasDnsName = names.some((name) => name !== 'localhost' && !isIpAddress(name))
   const lacksOwnAddress = routesFrom(observed, member).some(
     ({ to, from }) => to === peerAddressOf(member) && from !== to,
   )
-  if (isLookedUp || lacksOwnAddress || standInAddress(member) !== undefined) return undefined
+  if (hasDnsName || lacksOwnAddress || substituteAddress(member) !== undefined) return undefined
   return uncoveredRoutes(observed, member, names, peers)[0]
 }
 
@@ -182,10 +182,10 @@ const skipsSourceCheck = (flags: readonly EtcdFlag[]): boolean =>
 
 /**
  * Reports an address from which a member's host connects to `peers`, if its certificate would lack it. With
- * `mayMove`, the advice also offers it as the peer address. That is no help during a join: a member that
- * leaves keeps its peer URL, and one that joins may need both networks.
+ * `mayMove`, the advice also offers to make it the peer address. That does not help during a join: a leaving
+ * member keeps its peer URL, and a joining member may need both networks.
  */
-const sourceFindings = (
+const sourceAddressFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
@@ -200,28 +200,28 @@ const sourceFindings = (
   return [
     {
       kind: 'source-address-not-in-certificate',
-      problem: rejectionOf(route),
+      problem: describeRejection(route),
       next: `${move}add ${route.from} to certificate-sans`,
       advice: { set: { 'certificate-sans': [...certificates.sans, route.from].join() } },
     },
   ]
 }
 
-const rejectionOf = ({ to, from }: HostNetwork['routes'][number]): string =>
+const describeRejection = ({ to, from }: HostNetwork['routes'][number]): string =>
   `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`
 
 /**
- * Reports members that could not connect while new ones join: `old` ones with the certificates that they have
- * now, and `coming` ones with those that they get. A learner that rejects the leader never catches up.
+ * Reports members that could not connect during a join: `existing` members with their current certificates,
+ * and `joining` members with their planned ones. A learner that rejects the leader never catches up.
  */
 export const joinSourceFindings = (
   desired: Desired,
   observed: Observed,
-  old: readonly Member[],
-  coming: readonly Member[],
+  existing: readonly Member[],
+  joining: readonly Member[],
 ): readonly Finding[] => {
-  const withTls = coming.filter(({ peerUrl }) => !isPlainUrl(peerUrl))
-  const ofOld = (member: Member): readonly HostFinding[] => {
+  const withTls = joining.filter(({ peerUrl }) => !isPlainUrl(peerUrl))
+  const checkExisting = (member: Member): readonly HostFinding[] => {
     const host = hostOf(observed, member)
     const names = namesOfCertificate(host.files.peerCertificate)
     const route = rejectedRoute(observed, member, names, withTls)
@@ -231,16 +231,16 @@ export const joinSourceFindings = (
       ? Boolean(settings?.value('peer-trusted-ca-file')) && !skipsSourceCheck(settings?.known ?? [])
       : !skipsSourceCheck(desired.etcd.args)
     if (route === undefined || names.length === 0 || !isChecked) return []
-    const finding = { kind: 'source-address-not-in-certificate' as const, problem: rejectionOf(route) }
+    const finding = { kind: 'source-address-not-in-certificate' as const, problem: describeRejection(route) }
     if (desired.layouts)
       return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }]
-    const [unasked] = sourceFindings(desired, observed, member, coming)
+    const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining)
     return [
-      unasked ?? {
+      missingFromInputs ?? {
         ...finding,
         next: 'first deploy with only the present members, and finish any CA rotation (ca-rotation: finish)',
         advice: {
-          onlyHosts: old.map(({ address }) => address),
+          onlyHosts: existing.map(({ address }) => address),
           set: { 'ca-rotation': 'finish' },
           isFirst: true,
         },
@@ -248,15 +248,15 @@ export const joinSourceFindings = (
     ]
   }
   return [
-    ...old.flatMap((member) => withSubject(aboutMembers(member.name), ofOld(member))),
-    ...(desired.layouts ? [] : coming).flatMap((member) =>
-      withSubject(aboutMembers(member.name), sourceFindings(desired, observed, member, old)),
+    ...existing.flatMap((member) => withSubject(aboutMembers(member.name), checkExisting(member))),
+    ...(desired.layouts ? [] : joining).flatMap((member) =>
+      withSubject(aboutMembers(member.name), sourceAddressFindings(desired, observed, member, existing)),
     ),
   ]
 }
 
-const theirAddressFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
-  if (!hasAddressWords(member)) return []
+const adoptedAddressFindings = (member: Member, host: HostObserved): readonly HostFinding[] => {
+  if (!hasAddressOptions(member)) return []
   const bound = socketsOf(serviceSettings(host)?.known ?? [], 'listen-client-urls').map(
     ({ address }) => address,
   )

@@ -1,4 +1,4 @@
-import { allAddressesOf, peerAddressOf, standInAddress } from '../../cluster/addresses.js'
+import { allAddressesOf, peerAddressOf, substituteAddress } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -28,7 +28,7 @@ export const hasOldAddress = (observed: Observed, { member, row, up }: Moved): b
  * that its new certificate would lack. Its host still connects from the old address, which peers check
  * against the certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN).
  */
-export const refusalOfMoving = (
+export const refusalOfAddressChange = (
   desired: Desired,
   observed: Observed,
   moved: readonly Moved[],
@@ -48,9 +48,9 @@ const oldAddressFindings = (
 ): readonly Finding[] => {
   if (cluster === undefined || cluster.members.length === 1) return []
   const uncovered = moved.flatMap(({ member, row, up, was }) => {
-    // Its routes show which addresses it needs (networks.ts), unless NAT puts another in their place.
+    // networks.ts derives the needed addresses from the routes, unless NAT changes the source address.
     const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0)
-    if (was && hasRoutes && (was.peer !== undefined || standInAddress(was) === undefined)) return []
+    if (was && hasRoutes && (was.peer !== undefined || substituteAddress(was) === undefined)) return []
     const [old] = splitSansByKind([memberOfRow(row).address]).ips
     const isCovered =
       old === undefined || splitSansByKind([...allAddressesOf(member), ...sans]).ips.includes(old)
@@ -95,14 +95,14 @@ const otherNameFindings = ({ member, row }: Moved): readonly Finding[] =>
 export const withOldAddresses = (desired: Desired, moved: readonly Moved[]): Desired => ({
   ...desired,
   members: desired.members.map((member) => {
-    const was = moved.find((one) => one.member.name === member.name)
-    return was ? atListedAddress(was) : member
+    const move = moved.find((one) => one.member.name === member.name)
+    return move ? atListedAddress(move) : member
   }),
 })
 
 /**
  * Returns a moved member at its old addresses. With `listen=` or `peer=`, its certificate covers the new ones
- * too: once another member has moved, its host connects to that one from there.
+ * too, because its host connects from them to members that have already moved.
  */
 const atListedAddress = ({ member, row, was }: Moved): Member => {
   const listed = { ...memberOfRow(row), name: member.name, ssh: member.ssh }
@@ -120,14 +120,14 @@ const atListedAddress = ({ member, row, was }: Moved): Member => {
   }
 }
 
-export const isCoveredNow = (observed: Observed, member: Member, address: string): boolean =>
+export const isInPeerCertificate = (observed: Observed, member: Member, address: string): boolean =>
   namesOfCertificate(hostOf(observed, member).files.peerCertificate).includes(address)
 
 /** Returns the moved members with `listen=` or `peer=` whose certificates lack their new peer address. */
 export const movedWithoutCertificate = (observed: Observed, moved: readonly Moved[]): readonly Moved[] =>
   observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
     ? []
-    : moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, peerAddressOf(member)))
+    : moved.filter(({ member, was }) => was && !isInPeerCertificate(observed, member, peerAddressOf(member)))
 
 export const refusalWithoutCertificate = (moved: readonly Moved[]): Plan =>
   blocked('member addresses cannot be changed now', {
@@ -160,8 +160,8 @@ export const withNewAddresses = (observed: Observed, moved: readonly Moved[]): O
 
 /**
  * Refuses the run if a stopped host has a copy of another member's data, for example from a cloned disk. etcd
- * takes its id from its data, so that member would vote twice. Two could lead at once, and acknowledged
- * writes could be lost.
+ * takes its member ID from its data, so that member would vote twice. The cluster could then have two
+ * leaders, and lose acknowledged writes.
  */
 export const refusalOfClonedData = (desired: Desired, observed: Observed): Plan | undefined =>
   blockedIfAny('a member would be in two places at once', clonedDataFindings(desired, observed))
@@ -183,7 +183,7 @@ const clonedDataFindings = (desired: Desired, observed: Observed): readonly Find
     ]
   })
 
-/** Returns a clause on whose data a host has a copy of; undefined unless that member is also elsewhere. */
+/** Describes whose data a host has a copy of. Returns undefined unless that member also exists elsewhere. */
 const describeClonedData = (
   { cluster, hosts }: Observed,
   member: Member,

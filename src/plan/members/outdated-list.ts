@@ -4,7 +4,7 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
-import { type AtOdds, findRaftMismatch } from '../../cluster/status/raft-members.js'
+import { type RaftMismatch, findRaftMismatch } from '../../cluster/status/raft-members.js'
 import { blocked } from '../blocked.js'
 import type { Joining, MembershipChange } from '../changes.js'
 import { summaryOf, aboutMembers, type Finding, type Plan } from '../plan.js'
@@ -12,14 +12,14 @@ import { listedAt, remedyAtOldPort } from '../state/member-list.js'
 import { findMovedMembers } from '../state/moved-members.js'
 import { withOldAddresses } from './new-address.js'
 import { planMembers } from './plan-members.js'
-import { hostRole } from './who-joins-and-leaves.js'
+import { hostRole } from './membership-change.js'
 
 /**
  * Returns the members whose raft uses a different set of members than the member list has, which is a bug in
  * etcd 3.6. While such a member exists, two majorities are possible, and each accepts writes that the other
  * never gets.
  */
-export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly AtOdds[] =>
+export const membersWithOutdatedList = ({ cluster, hosts }: Observed): readonly RaftMismatch[] =>
   cluster === undefined
     ? []
     : hosts.flatMap((host) => {
@@ -36,60 +36,63 @@ const isStillListed = ({ dataOf }: HostObserved, { members }: ClusterObserved): 
   dataOf === undefined || members.some(({ id }) => id === dataOf.memberId)
 
 /**
- * Plans or refuses to replace one member whose raft uses an outdated member list, an interrupted replacement
- * first. `desired` is the inputs for that step alone. Undefined if no member is affected, or no single
- * bootstrapped cluster answers.
+ * Plans or refuses to replace one member whose raft uses an outdated member list. An interrupted replacement
+ * comes first. The returned `desired` is the target of that step alone. Returns undefined if no member is
+ * affected, or unless exactly one fully bootstrapped cluster answers.
  */
 export const planOutdatedListRepair = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   now: Date,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
-  const old = membersWithOutdatedList(observed)
+  const outdated = membersWithOutdatedList(observed)
   const { cluster, hosts } = observed
   const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined)
-  if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
+  if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
     return undefined
-  const { leaving, prune, ...desired } = withOldAddresses(asked, findMovedMembers(asked, observed))
+  const { leaving, prune, ...desired } = withOldAddresses(requested, findMovedMembers(requested, observed))
   const everyone = stayingAndLeavingMembers({ ...desired, ...(leaving && { leaving }) })
   const listed = everyone.filter(({ peerUrl }) => listedAt(cluster, peerUrl) !== undefined)
-  const isOld = ({ name }: Member): boolean => old.some(({ member }) => member === name)
-  const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member))
-  if (correct.length === 0) {
-    return { plan: blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked }
+  const isOutdated = ({ name }: Member): boolean => outdated.some(({ member }) => member === name)
+  const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member))
+  if (upToDate.length === 0) {
+    return {
+      plan: blocked(ALL_AFFECTED, { findings: manualRepairFindings(desired, outdated) }),
+      desired: requested,
+    }
   }
-  const begun = unfinishedRepair(desired, observed, everyone)
+  const interrupted = unfinishedRepair(desired, observed, everyone)
   const known = everyone.map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
   const unlisted = everyone.filter((member) => !listed.includes(member))
   const unknown = cluster.members
     .filter(({ id }) => !known.includes(id))
     .map((row) => ({ ...notInHostsFinding(row), ...remedyAtOldPort({ members: unlisted }, row) }))
-  const affected = listed.find(isOld)
-  const joining = begun ?? (affected && replacementFor(cluster, affected, old))
+  const affected = listed.find(isOutdated)
+  const joining = interrupted ?? (affected && replacementFor(cluster, affected, outdated))
   if (joining === undefined)
     return {
-      plan: blocked(CANNOT_REPAIR, { findings: [...unknown, ...old.map(waitingFinding)] }),
-      desired: asked,
+      plan: blocked(CANNOT_REPAIR, { findings: [...unknown, ...outdated.map(waitingFinding)] }),
+      desired: requested,
     }
   const staying = listed
     .filter(({ name }) => name !== joining.member.name)
-    // The first of them gives the snapshot.
-    .sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)))
+    // The snapshot is taken from the first member.
+    .sort((one, other) => Number(upToDate.includes(other)) - Number(upToDate.includes(one)))
   const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name)
   const change: MembershipChange = { staying, joining: [joining], leaving: [], findings: unknown }
   const planned = planMembers({ ...desired, members }, observed, change, now)
   if (planned.plan.kind === 'blocked') {
-    const findings = [...(planned.plan.findings ?? []), ...old.map(waitingFinding)]
-    return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked }
+    const findings = [...(planned.plan.findings ?? []), ...outdated.map(waitingFinding)]
+    return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: requested }
   }
-  const rest = old.length > 1 || begun ? '; other affected members are repaired next' : ''
+  const rest = outdated.length > 1 || interrupted ? '; other affected members are repaired next' : ''
   return {
     ...planned,
     plan: {
       ...planned.plan,
       ...summaryOf(
         cluster.clusterId,
-        `replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
+        `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`,
       ),
       notes: [
         `a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
@@ -101,7 +104,7 @@ export const planOutdatedListRepair = (
 const CANNOT_REPAIR = 'a member uses an outdated member list, and cannot be repaired now'
 const ALL_AFFECTED = 'no member uses the current member list, so none can repair the others'
 
-const waitingFinding = ({ member, says }: AtOdds): Finding => ({
+const waitingFinding = ({ member, says }: RaftMismatch): Finding => ({
   kind: 'old-members',
   about: aboutMembers(member),
   problem: says,
@@ -123,11 +126,15 @@ const unfinishedRepair = (
   ) as Joining | undefined
 }
 
-const replacementFor = (cluster: ClusterObserved, member: Member, old: readonly AtOdds[]): Joining => {
+const replacementFor = (
+  cluster: ClusterObserved,
+  member: Member,
+  outdated: readonly RaftMismatch[],
+): Joining => {
   const { id, isLearner } = listedAt(cluster, member.peerUrl)!
   return {
     member,
-    reason: `it ${old.find((entry) => entry.member === member.name)!.says}`,
+    reason: `it ${outdated.find((entry) => entry.member === member.name)!.says}`,
     replaces: { id, listed: true, votes: !isLearner, serves: true },
   }
 }
@@ -140,8 +147,8 @@ const notInHostsFinding = (row: MemberListed): Finding => ({
 })
 
 /** The manual steps are for a cluster in which no correct member answers. */
-const manualRepairFindings = (desired: Desired, old: readonly AtOdds[]): readonly Finding[] =>
-  old.map(({ member, says }) => {
+const manualRepairFindings = (desired: Desired, outdated: readonly RaftMismatch[]): readonly Finding[] =>
+  outdated.map(({ member, says }) => {
     const { dataDir, serviceName } = layoutOf(desired, { name: member })
     return {
       kind: 'only-old-members',

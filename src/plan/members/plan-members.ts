@@ -2,7 +2,7 @@ import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor, type EtcdFlag, layoutOf } from '../../cluster/desired.js'
 import { type Member, quorumOf } from '../../cluster/member.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
-import { type Observed, hasDowngradeNote } from '../../cluster/observed.js'
+import { type Observed, hasDowngradeMarker } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import type { TargetState } from '../../cluster/target.js'
 import { lowestVersion, minorOf } from '../../cluster/version.js'
@@ -52,46 +52,48 @@ import {
   type PlannedSetup,
   planSetup,
   setupDifferences,
-  unprovenMemberFindings,
+  unverifiedMemberFindings,
 } from './adopted.js'
 import { joinSourceFindings } from './networks.js'
-import { removedFirst, describeMembershipChange, joiningFlags } from './who-joins-and-leaves.js'
+import { removedFirst, describeMembershipChange, joiningFlags } from './membership-change.js'
 
 interface ChangeToCheck extends MembershipChange {
   /** Members that serve until the new ones are added, and are removed then. */
   readonly serving?: readonly Member[]
-  /** X.Y.Z that is asked for; empty: none. */
-  readonly asked: string
+  /** X.Y.Z, or empty if `version` is not set. */
+  readonly requestedVersion: string
 }
 
 /** Finds every reason why members cannot be added, removed or moved now. */
 export const memberChangeFindings = (
   desired: Desired,
   observed: Observed,
-  { staying, joining, leaving, findings, serving = [], asked }: ChangeToCheck,
+  { staying, joining, leaving, findings, serving = [], requestedVersion }: ChangeToCheck,
 ): readonly Finding[] => {
-  const coming = joining.map(({ member }) => member)
-  const old = [...staying, ...serving]
+  const newMembers = joining.map(({ member }) => member)
+  const existing = [...staying, ...serving]
   return [
     ...findings,
     ...quorumFindings(observed, { joining, leaving }),
     ...staying.flatMap((member) => stayingMemberFindings(desiredFor(desired, member), observed, member)),
-    ...(coming.some((member) => !layoutOf(desired, member).adopted)
-      ? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
+    ...(newMembers.some((member) => !layoutOf(desired, member).adopted)
+      ? existing.flatMap((member) =>
+          trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)),
+        )
       : []),
-    ...linkFindings({ ...desired, members: old }, observed, new Map()),
+    ...linkFindings({ ...desired, members: existing }, observed, new Map()),
     ...restartFindings(desired, observed),
     ...joining.flatMap(({ member, replaces, added }) =>
       newMemberFindings(desiredFor(desired, member), observed, member, {
         expectsFiles: (replaces ?? added) !== undefined,
       }),
     ),
-    ...staying.flatMap((member) => localPeerFindings(observed, member, coming)),
-    ...reachabilityFindings([...old, ...coming], observed),
-    ...joinSourceFindings(desired, observed, old, coming),
-    ...takenNameFindings(coming, leaving),
+    ...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
+    ...reachabilityFindings([...existing, ...newMembers], observed),
+    ...joinSourceFindings(desired, observed, existing, newMembers),
+    ...takenNameFindings(newMembers, leaving),
     ...(joining.length > 0 ? enabledDowngradeFindings(observed, 'no new member can start meanwhile') : []),
-    ...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
+    ...(joining.length > 0 ? joinReleaseFindings(desired, requestedVersion) : []),
   ]
 }
 
@@ -112,16 +114,13 @@ const quorumFindings = (
   })
 }
 
-/**
- * Adding a member on another host would leave it unable to start if this member accepts peers only on
- * loopback.
- */
+/** Reports a member that accepts peers only on loopback. A new member on another host could not start. */
 const localPeerFindings = (
   observed: Observed,
   member: Member,
-  coming: readonly Member[],
+  newMembers: readonly Member[],
 ): readonly Finding[] => {
-  if (coming.every(({ peerUrl }) => isLocalUrl(peerUrl))) return []
+  if (newMembers.every(({ peerUrl }) => isLocalUrl(peerUrl))) return []
   // An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
   const awaitsRestart = observed.cluster?.members.length === 1 && isClosedToPeers([member], observed)
   return when(awaitsRestart || isLocalUrl(member.peerUrl), {
@@ -160,7 +159,7 @@ const trustFindings = (
   desired: Desired,
   observed: Observed,
   member: Member,
-  remedy: RunRemedy,
+  fix: RunRemedy,
 ): readonly Finding[] => {
   const { files } = hostOf(observed, member)
   const distrusted = droppedCaNames(desired.certificates.issuerPem ?? '', files.ca?.text ?? '')
@@ -168,7 +167,7 @@ const trustFindings = (
     kind: 'new-ca-not-trusted',
     about: aboutMembers(member.name),
     problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
-    ...remedy,
+    ...fix,
   })
 }
 
@@ -176,32 +175,32 @@ const trustFindings = (
  * If a joining member is already listed (lost, or not voting yet), no restart can install a CA, so the advice
  * is to deploy once with the previous CA.
  */
-const adviceOnNewCa = (old: readonly Member[], joining: readonly Joining[]): RunRemedy => {
+const adviceOnNewCa = (existing: readonly Member[], joining: readonly Joining[]): RunRemedy => {
   const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined)
   if (listed.length === 0) {
     return {
       next: 'deploy that CA first, with hosts as the member list is now',
-      advice: { onlyHosts: old.map(({ address }) => address), isFirst: true },
+      advice: { onlyHosts: existing.map(({ address }) => address), isFirst: true },
     }
   }
   const names = listed.map(({ member }) => member.name).join(' and ')
-  const consents = [
+  const requiredInputs = [
     'prune',
-    ...when(old.length % 2 === 0, 'allow-even-members'),
-    ...when(old.length <= 2, 'allow-downtime'),
+    ...when(existing.length % 2 === 0, 'allow-even-members'),
+    ...when(existing.length <= 2, 'allow-downtime'),
   ]
   const next =
     `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
-    `if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`
+    `if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`
   return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }
 }
 
 /** `--initial-cluster` could not tell a new member from a serving member with the same name. */
 const takenNameFindings = (
-  coming: readonly Member[],
+  newMembers: readonly Member[],
   leaving: MembershipChange['leaving'],
 ): readonly Finding[] =>
-  coming
+  newMembers
     .filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
     .map((member) => ({
       kind: 'name-in-use',
@@ -211,43 +210,44 @@ const takenNameFindings = (
     }))
 
 /** New members begin with the running release, so `etcd-args` and `archive` must fit that release. */
-const joinReleaseFindings = (desired: Desired, asked: string): readonly Finding[] => {
+const joinReleaseFindings = (desired: Desired, requestedVersion: string): readonly Finding[] => {
   const { archive, version } = desired.release
-  if (['', version].includes(asked)) return []
-  const begin = `new members begin with ${version}, which the others run`
+  if (['', version].includes(requestedVersion)) return []
+  const reason = `new members begin with ${version}, which the others run`
   return [
-    ...unknownFlagFindings(desired, version, `${begin}: set it once all members run ${asked}`),
+    ...unknownFlagFindings(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
     ...when(archive !== '' && !archive.includes('{version}'), {
       kind: 'archive-of-other-release',
       about: aboutInput('archive'),
-      problem: `contains etcd ${asked}, but ${begin}`,
+      problem: `contains etcd ${requestedVersion}, but ${reason}`,
       next: 'write {version} in its name, or change the release in a run of its own',
     }),
   ]
 }
 
 /**
- * Plans or refuses the step that only makes the member list match `hosts`, after a snapshot if wanted.
- * Members that are down go first, which weakens nothing. New ones then join as learners. Members that serve
- * go last. `desired` is its target.
+ * Plans or refuses the step that makes the member list match `hosts`, after an optional snapshot. Members
+ * that are down are removed first, which costs no fault tolerance. New members then join as learners, and
+ * members that still serve are removed last. The returned `desired` is the step's target.
  */
 export const planMembers = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   change: MembershipChange,
   now: Date,
 ): Planned => {
   const { staying, joining, leaving } = change
-  const stop = (plan: Plan): Planned => ({ plan, desired: asked })
+  const refuse = (plan: Plan): Planned => ({ plan, desired: requested })
   // Every old member may be removed, once new ones have taken their places.
   const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []))
   const old = [...staying, ...serving].map(({ name }) => name)
   const oldHosts = observed.hosts.filter(({ member }) => old.includes(member))
-  const runs = runningRelease(asked, { ...observed, hosts: oldHosts })
-  if (!runs.ok) return stop(blocked('version is not set, and the members run different releases', runs))
+  const running = runningRelease(requested, { ...observed, hosts: oldHosts })
+  if (!running.ok)
+    return refuse(blocked('version is not set, and the members run different releases', running))
   const target = targetForNewMembers(
-    asked,
-    versionForNewMembers(asked, observed, change, runs.release.version),
+    requested,
+    versionForNewMembers(requested, observed, change, running.release.version),
     oldHosts,
     now,
   )
@@ -260,11 +260,15 @@ export const planMembers = (
       ? target
       : { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } }
   const findings = [
-    ...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
-    ...unprovenMemberFindings(observed, [...staying, ...serving]),
+    ...memberChangeFindings(desired, observed, {
+      ...change,
+      serving,
+      requestedVersion: requested.release.version,
+    }),
+    ...unverifiedMemberFindings(observed, [...staying, ...serving]),
     ...joiners.flatMap(({ member, findings = [] }) => withSubject(aboutMembers(member.name), findings)),
   ]
-  if (findings.length > 0) return stop(blocked('the members cannot be changed now', { findings }))
+  if (findings.length > 0) return refuse(blocked('the members cannot be changed now', { findings }))
 
   const cluster = observed.cluster!
   const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now))
@@ -272,19 +276,20 @@ export const planMembers = (
   const warnings = [
     ...membershipWarnings(observed, change),
     ...when(
-      asked.stopAfter !== undefined && joining.length > 0,
+      requested.stopAfter !== undefined && joining.length > 0,
       `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`,
     ),
     ...staying
       .map((member) => hostOf(observed, member))
       .flatMap((host) => riskWarnings(desired, host, keepsOtherLayout(desired, host))),
   ]
-  const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
+  const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
     member: name,
     host: hostOf(observed, { name }),
     leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
   }))
-  const from = asked.snapshot.when === 'never' ? undefined : followerFirst(preferringIntactData(leaders))
+  const snapshotSource =
+    requested.snapshot.when === 'never' ? undefined : followerFirst(preferringIntactData(snapshotCandidates))
   const description = describeMembershipChange(cluster.members, change)
   return {
     desired,
@@ -299,7 +304,10 @@ export const planMembers = (
         desired,
         observed,
         skipsVerdict: true,
-        snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
+        snapshotOn: snapshotSource && {
+          member: snapshotSource.member,
+          reason: 'before the first member is added or removed',
+        },
         membership: { ...change, firstStarts },
       }),
       ...summaryOf(cluster.clusterId, description.summary),
@@ -331,8 +339,8 @@ const planJoiners = (
     ...leaving.flatMap(({ id, up }) => (up ? [] : id)),
   ]
   const present = observed.cluster!.members.filter(({ id }) => !absent.includes(id))
-  return joiningFlags(present, joining).map((joinFlags, turn) => {
-    const joiner = { ...joining[turn]!, joinFlags }
+  return joiningFlags(present, joining).map((joinFlags, index) => {
+    const joiner = { ...joining[index]!, joinFlags }
     return { ...joiner, ...planSetup(desired, observed, { ...joiner, now }) }
   })
 }
@@ -343,9 +351,9 @@ const planJoinerHost = (
   { member, replaces, setup, joinFlags }: PlannedJoiner,
   now: Date,
 ): FirstStartHost & { readonly unit: PlannedUnit } => {
-  const seen = hostOf(observed, member)
+  const observedHost = hostOf(observed, member)
   // The replaced member is stopped by then.
-  const host = replaces ? { ...seen, process: undefined } : seen
+  const host = replaces ? { ...observedHost, process: undefined } : observedHost
   if (setup) {
     const unit = { member: member.name, settled: '', setup }
     return { member, host, unit, differences: setupDifferences(desired, member, setup) }
@@ -358,50 +366,50 @@ const planJoinerHost = (
 }
 
 /**
- * Returns the release that the members run. If they differ, it returns the oldest if `version` is set,
- * because an upgrade may be under way, or if a downgrade is, and otherwise findings.
+ * Returns the release that the members run. If they differ, returns the oldest during a downgrade, or if
+ * `version` is set, because an upgrade may be in progress. Otherwise different releases are findings.
  */
-const runningRelease = (asked: Desired, observed: Observed): ResolvedRelease => {
-  const { release } = asked
+const runningRelease = (requested: Desired, observed: Observed): ResolvedRelease => {
+  const { release } = requested
   const version = lowestVersion(observed.hosts.map((host) => servedVersion(host, observed.cluster)))
-  return (release.version === '' && !hasDowngradeNote(observed.hosts)) || version === ''
-    ? releaseOfCluster({ ...asked, release: { ...release, version: '' } }, observed)
+  return (release.version === '' && !hasDowngradeMarker(observed.hosts)) || version === ''
+    ? releaseOfCluster({ ...requested, release: { ...release, version: '' } }, observed)
     : { ok: true, release: { ...release, version }, logLine: '' }
 }
 
 /**
- * Returns `runs`, or an older version that the run asks for and the cluster accepts, so that a rollback never
- * installs the newer one. With `stop-after`, the patch that a replaced member had counts too.
+ * Returns the running version, or an older requested version that the cluster accepts, so that a downgrade
+ * never installs the newer one. With `stop-after`, the patch version of a replaced member is a candidate too.
  */
 const versionForNewMembers = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   { joining }: MembershipChange,
-  runs: string,
+  runningVersion: string,
 ): string => {
-  const { release, stopAfter } = asked
-  if (joining.length === 0 || release.version === '') return runs
-  const { minor, isAssumed } = oldestAcceptedMinor(asked, observed)
+  const { release, stopAfter } = requested
+  if (joining.length === 0 || release.version === '') return runningVersion
+  const { minor, isAssumed } = oldestAcceptedMinor(requested, observed)
   const isAccepted = minorOf(release.version) === minor && !isAssumed && !isDowngradeEnabled(observed)
   const patches = joining
     .filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
     .map(({ member }) => installedVersion(hostOf(observed, member)))
-    .filter((version) => minorOf(version) === minorOf(runs))
+    .filter((version) => minorOf(version) === minorOf(runningVersion))
   const isSafe = (to: string): boolean =>
     judgeUpgrade({
-      from: [runs, `${minorOf(to)}.0`].map((version) => ({ member: '', version })),
+      from: [runningVersion, `${minorOf(to)}.0`].map((version) => ({ member: '', version })),
       to,
       flags: [],
     }).ok
-  return lowestVersion([runs, ...[...when(isAccepted, release.version), ...patches].filter(isSafe)])
+  return lowestVersion([runningVersion, ...[...when(isAccepted, release.version), ...patches].filter(isSafe)])
 }
 
 const targetForNewMembers = (
-  asked: Desired,
+  requested: Desired,
   version: string,
   oldHosts: Observed['hosts'],
   now: Date,
 ): TargetState => {
-  const [certificates = asked.certificates] = caChangeSteps(asked, oldHosts, now) ?? []
-  return { ...asked, certificates, release: { ...asked.release, version } }
+  const [certificates = requested.certificates] = caChangeSteps(requested, oldHosts, now) ?? []
+  return { ...requested, certificates, release: { ...requested.release, version } }
 }

@@ -1,6 +1,6 @@
 /*
- * Plans the work that interrupted runs have left, so that it is done before whatever is asked for now. Each
- * of these steps leaves the members where they are, and changes nothing else.
+ * Plans the work that interrupted runs have left, which comes before the requested changes. These steps keep
+ * the members' addresses and change nothing else.
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -14,11 +14,11 @@ import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
 import type { Planned } from '../step.js'
 import { planMembers } from './plan-members.js'
-import { membershipChange } from './who-joins-and-leaves.js'
+import { membershipChange } from './membership-change.js'
 
 /**
- * Plans to end the moves of data that hosts have on record; undefined without moves. This comes first,
- * because a member's unit and its data may be in different places.
+ * Plans to finish or roll back the data moves that hosts have recorded. This comes first, because a member's
+ * unit may point to a directory that does not have its data.
  */
 export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan | undefined => {
   const names = observed.hosts.flatMap(({ member, moving }) => (moving ? [member] : []))
@@ -38,38 +38,40 @@ export const planUnfinishedMoves = (desired: Desired, observed: Observed): Plan 
  * is nothing to do, `membershipChange` finds no change, or a running voter is to be pruned.
  */
 export const planLearnersAndLostMembers = (
-  asked: Desired,
-  seen: Observed,
+  requested: Desired,
+  actual: Observed,
   now: Date,
 ): Planned | undefined => {
-  const { cluster } = seen
+  const { cluster } = actual
   if (cluster === undefined) return undefined
-  const learner = learnerOf(asked, seen)
-  const observed = withDataInUnitDirectories(seen)
-  const { leaving = [], ...inputs } = asked
+  const learner = learnerOf(requested, actual)
+  const observed = withDataInUnitDirectories(actual)
+  const { leaving = [], ...inputs } = requested
   const desired: Desired = {
     ...inputs,
-    layout: learner ? layoutInUnit(asked, hostOf(seen, learner)) : asked.layout,
-    members: asked.members.filter((member) => {
-      const memberId = hostOf(seen, member).dataOf?.memberId
+    layout: learner ? layoutInUnit(requested, hostOf(actual, learner)) : requested.layout,
+    members: requested.members.filter((member) => {
+      const memberId = hostOf(actual, member).dataOf?.memberId
       return listedAt(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId)
     }),
   }
   const change = membershipChange({ ...desired, leaving }, observed)
   if (change === undefined) return undefined
-  const later = change.leaving.filter(({ up, votes }) => up && votes)
-  const first = change.leaving.filter((entry) => entry.listed && !later.includes(entry))
-  if (change.joining.length + first.length === 0 || later.some(({ reached }) => !reached)) return undefined
-  const waiting = later.map(({ member }) => member)
+  const removeLater = change.leaving.filter(({ up, votes }) => up && votes)
+  const removeNow = change.leaving.filter((entry) => entry.listed && !removeLater.includes(entry))
+  if (change.joining.length + removeNow.length === 0 || removeLater.some(({ reached }) => !reached))
+    return undefined
+  const waiting = removeLater.map(({ member }) => member)
   const target = {
     ...desired,
     members: [...desired.members, ...waiting],
-    leaving: first.flatMap(({ member, reached }) => (reached ? [member] : [])),
+    leaving: removeNow.flatMap(({ member, reached }) => (reached ? [member] : [])),
   }
-  const step = { ...change, staying: [...change.staying, ...waiting], leaving: first }
+  const step = { ...change, staying: [...change.staying, ...waiting], leaving: removeNow }
   const planned = planMembers(target, observed, step, now)
   return (
-    (learner && distrustsCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) || planned
+    (learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) ||
+    planned
   )
 }
 
@@ -77,7 +79,7 @@ export const planLearnersAndLostMembers = (
 export const learnerOf = ({ members }: Desired, { cluster }: Observed): Member | undefined =>
   members.find(({ peerUrl }) => cluster && listedAt(cluster, peerUrl)?.isLearner)
 
-export const distrustsCa = ({ plan }: Planned): boolean =>
+export const hasUntrustedCa = ({ plan }: Planned): boolean =>
   plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted')
 
 /**

@@ -15,10 +15,10 @@ const currentServiceName = ({ layout }: Desired, { hosts }: Observed): string | 
 }
 
 /**
- * Advises a deploy that keeps the layout. A given `service-name` is set to the current name instead of being
- * left out, because it also selects the cluster: without it, the run could change another one on these hosts.
+ * Advises a deploy that keeps the layout. If `service-name` is set, the advice sets it to the current name
+ * instead of omitting it. That input selects the cluster, so omitting it could select another one.
  */
-export const layoutLastRemedy = (desired: Desired, observed: Observed): RunRemedy => {
+export const adviseLayoutLast = (desired: Desired, observed: Observed): RunRemedy => {
   const name = isGiven(desired, 'service-name') ? currentServiceName(desired, observed) : undefined
   const inputs = name
     ? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
@@ -35,12 +35,12 @@ export const layoutLastRemedy = (desired: Desired, observed: Observed): RunRemed
 const FINISH_FIRST = 'some members have the new service-name already: first finish that'
 
 /**
- * Returns two pieces of advice, for a new layout that comes with a change of `members` or of their `urls`:
- * use separate runs. Normally the layout comes last. It comes first if only some members have the new service
- * name, because a run without `service-name` would not find them all. It also comes before new URLs for
- * another tool's members, which can get them only in this action's layout.
+ * Advises separate runs for a new layout and a change of `members` or of their `urls`. Normally the layout
+ * comes last. It comes first if only some members have the new service name, because a run without
+ * `service-name` would not find them all. It also comes before new URLs for adopted members, which can get
+ * them only in etcd-deploy's layout.
  */
-export const layoutRemedies = (
+export const adviseSeparateRuns = (
   desired: Desired,
   observed: Observed,
 ): Record<'members' | 'urls', RunRemedy> => {
@@ -51,10 +51,10 @@ export const layoutRemedies = (
   const isRenamed = (member: Member): boolean =>
     [undefined, desired.layout.serviceName].includes(hostOf(observed, member).adopted?.layout.serviceName)
   if (serving.every(isRenamed) || !serving.some(isRenamed)) {
-    const areTheirs = observed.hosts.some((host) => managerOf(host) === 'other-tool')
+    const isAdoptedCluster = observed.hosts.some((host) => managerOf(host) === 'other-tool')
     const next = 'first deploy with the earlier ones, then change them in another run'
-    const layoutLast = layoutLastRemedy(desired, observed)
-    return { members: layoutLast, urls: areTheirs ? { next, advice: OLD_URLS_FIRST } : layoutLast }
+    const layoutLast = adviseLayoutLast(desired, observed)
+    return { members: layoutLast, urls: isAdoptedCluster ? { next, advice: OLD_URLS_FIRST } : layoutLast }
   }
   return {
     members: {

@@ -1,19 +1,18 @@
 /*
- * Plans a new layout for the members: this action's layout in place of another tool's, or this action's
- * layout with other binaries, certificates, user or service name. The new paths are populated first. An
- * ordinary rolling restart then switches each member to them. The release, members, CA and data stay as they
- * are, and later steps change them.
+ * Plans a new layout for the members: etcd-deploy's layout instead of another tool's, or other binaries,
+ * certificates, user or service name. The new paths are populated first. An ordinary rolling restart then
+ * switches each member to them. Changes to the release, members, CA and data are left to later steps.
  */
 import type { Desired } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
+import { tlsFilePaths, toolPath, unitName } from '../../cluster/paths.js'
 import { formatName } from '../../pki/der.js'
 import { count } from '../../text.js'
 import { blockedIfAny } from '../blocked.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
-import { evidenceOf } from '../bootstrap/evidence.js'
+import { classifyHost } from '../bootstrap/evidence.js'
 import { judgeQuorum } from '../change/quorum.js'
 import type { MemberChange } from '../changes.js'
 import { checkHost, restartFindings } from '../checks/checks.js'
@@ -34,16 +33,16 @@ import { hostOf } from '../state/hosts.js'
 import { obsoleteFiles, oldUnitWarnings, withoutOldUnit } from '../state/old-unit.js'
 import { unknownFlagFindings } from '../unset-inputs/release-and-token.js'
 import { clusterObstacles, keepsTlsFiles, memberObstacles } from './obstacles.js'
-import { unlikeMemberFindings } from './unlike-members.js'
+import { inconsistentMemberFindings } from './inconsistent-members.js'
 
-/** A host that has left keeps the unit that it had. */
+/** Ignores members that are marked to leave, whose hosts keep their units. */
 export const isLayoutPending = ({ members }: Desired, observed: Observed): boolean =>
   members.some((member) => hostOf(observed, member).destination)
 
 /**
- * Plans or refuses the restarts in a new layout, with their target. `current` is today's cluster in that
- * layout; the step is refused unless `request` has the same members and addresses. If an obstacle blocks the
- * restarts while an earlier change is unconfirmed, plans to confirm or revert that instead.
+ * Plans or refuses the rolling restart into a new layout. `current` is the present cluster in that layout,
+ * and `request` must have the same members and addresses. If the restart is refused while an earlier change
+ * is unconfirmed, plans to confirm or roll back that change instead.
  */
 export const planNewLayout = (
   current: Desired,
@@ -54,28 +53,28 @@ export const planNewLayout = (
   const version = observed.cluster?.statuses?.[0]?.version ?? ''
   const target = { ...current, release: { ...current.release, version } }
   const plan =
-    blockedIfAny(REFUSED, unlikeMemberFindings(request, observed)) ??
+    blockedIfAny(REFUSED, inconsistentMemberFindings(request, observed)) ??
     blockedIfAny(REFUSED, clusterObstacles(request, observed)) ??
     planLayoutRestarts(target, observed, now)
   if (plan.kind === 'ready') return { plan, desired: target }
   const { members, leaving } = request
   const desired = { ...target, members, ...(leaving && { leaving }) }
-  // A member that an interrupted run has left half-way is an obstacle only until it is reverted.
+  // A member that an interrupted run left half-changed is an obstacle only until it is rolled back.
   const isInterrupted = observed.hosts.some(({ unconfirmed }) => unconfirmed)
-  return { plan: isInterrupted ? planLeftovers(desired, observed) : plan, desired }
+  return { plan: isInterrupted ? planUnconfirmedChanges(desired, observed) : plan, desired }
 }
 
 const REFUSED = 'the layout of the members cannot be changed now'
 
-const planLeftovers = (desired: Desired, observed: Observed): Plan => ({
+const planUnconfirmedChanges = (desired: Desired, observed: Observed): Plan => ({
   kind: 'ready',
   units: [],
   stages: stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }),
   summary: 'confirm or roll back what an earlier run left unconfirmed',
 })
 
-/** The change of one member, and what its new places lack. */
-interface Move {
+/** The change of one member, and the files that its new layout still lacks. */
+interface LayoutChange {
   readonly change: MemberChange
   readonly destination: FirstStartHost
 }
@@ -85,10 +84,12 @@ interface Move {
  * layout one at a time. Refuses the step if there is any obstacle.
  */
 const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Plan => {
-  const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? [])
-  const changes = moves.map(({ change }) => change)
+  const layoutChanges = target.members.flatMap(
+    (member) => planLayoutChange(target, observed, member, now) ?? [],
+  )
+  const changes = layoutChanges.map(({ change }) => change)
   const voters = judgeQuorum(target, observed, changes, changes)
-  const evidence = target.members.map((member) => evidenceOf(target, observed, member))
+  const evidence = target.members.map((member) => classifyHost(target, observed, member))
   const refusal =
     refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
     blockedIfAny(REFUSED, [
@@ -105,7 +106,7 @@ const planLayoutRestarts = (target: Desired, observed: Observed, now: Date): Pla
     ])
   if (refusal) return refusal
   const { clusterId } = observed.cluster!
-  const destinations = moves.map(({ destination }) => destination)
+  const destinations = layoutChanges.map(({ destination }) => destination)
   const snapshotOn = snapshotBeforeRoll(snapshotMember(target, changes, false))
   return {
     kind: 'ready',
@@ -138,7 +139,12 @@ const withServiceUser = ({ account, ...host }: HostObserved): HostObserved => ({
 })
 
 /** Returns undefined if the member keeps its layout. */
-const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: Date): Move | undefined => {
+const planLayoutChange = (
+  target: Desired,
+  observed: Observed,
+  member: Member,
+  now: Date,
+): LayoutChange | undefined => {
   const host = hostOf(observed, member)
   if (!isAdopted(host) || host.destination === undefined) return undefined
   const { destination } = host
@@ -162,7 +168,7 @@ const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: 
       observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
     mendsLinks: undefined,
     version: target.release.version,
-    parts: new Map([['layout', describeMove(target, host)]]),
+    parts: new Map([['layout', describeLayoutChange(target, host)]]),
     correct: [],
     tools: [],
     renew: [],
@@ -179,10 +185,10 @@ const layoutMoveOf = (target: Desired, observed: Observed, member: Member, now: 
   return { change, destination: { member, host: destination, differences } }
 }
 
-const describeMove = ({ layout: to }: Desired, host: AdoptedMember): readonly string[] => {
+const describeLayoutChange = ({ layout: to }: Desired, host: AdoptedMember): readonly string[] => {
   const { adopted } = host
   const { layout: from } = adopted
-  const places = [
+  const comparisons = [
     ['service', unitName(from), unitName(to)],
     ['user', from.serviceUser, to.serviceUser],
     ['program', toolPath(from, 'etcd'), toolPath(to, 'etcd')],
@@ -190,7 +196,9 @@ const describeMove = ({ layout: to }: Desired, host: AdoptedMember): readonly st
   ]
   return [
     ...when(managerOf(host) === 'other-tool', `this action's unit replaces ${adopted.units[0]?.path}`),
-    ...places.flatMap(([what, before, after]) => (before === after ? [] : `${what}: ${before} -> ${after}`)),
+    ...comparisons.flatMap(([what, before, after]) =>
+      before === after ? [] : `${what}: ${before} -> ${after}`,
+    ),
     ...obsoleteFiles(host, to).map((path) => `${path} is removed`),
   ]
 }

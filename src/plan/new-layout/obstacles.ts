@@ -1,13 +1,13 @@
-/** Finds what keeps a member from getting a new layout. */
+/** Reports what prevents a cluster or a member from getting a new layout. */
 import { shell } from '../../advised-command.js'
 import { peerAddressOf, withAddress } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { hasPeerAddress, withScheme, hasPeerUrl, isPlainUrl, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { tlsFilePaths, walFolder } from '../../cluster/places.js'
+import { tlsFilePaths, walDirFlag } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
-import { namesUsersByCertificate, servesWithAutoTls } from '../../etcd/settings/tls.js'
+import { hasClientCertAuth, servesWithAutoTls } from '../../etcd/settings/tls.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'
 import { ignoresCertificateNames } from '../checks/authentication.js'
@@ -24,15 +24,15 @@ import { listedAt } from '../state/member-list.js'
 import { localDropIns } from '../state/old-unit.js'
 import { flagsToInherit, maybeSecret } from '../state/present-members.js'
 import { listUnits } from '../warnings/dependents.js'
-import { layoutLastRemedy, layoutRemedies } from './advice.js'
+import { adviseLayoutLast, adviseSeparateRuns } from './advice.js'
 
 export const clusterObstacles = (desired: Desired, observed: Observed): readonly Finding[] => {
   const { members } = desired
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
-  const remedies = layoutRemedies(desired, observed)
-  const layoutLast = layoutLastRemedy(desired, observed)
+  const fixes = adviseSeparateRuns(desired, observed)
+  const layoutLast = adviseLayoutLast(desired, observed)
   const hasLearner = listed.some(({ isLearner }) => isLearner)
-  const whole = [
+  const clusterFindings = [
     ...when(membersWithOutdatedList(observed).length > 0, {
       kind: 'layout-with-old-members',
       problem: 'its members do not agree on the member list',
@@ -41,7 +41,7 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
     ...when(listed.length > members.length, {
       kind: 'layout-with-members',
       problem: 'it has members that are not in hosts, or are marked to leave',
-      ...remedies.members,
+      ...fixes.members,
     }),
     ...when(hasLearner, {
       kind: 'layout-with-learner',
@@ -54,11 +54,11 @@ export const clusterObstacles = (desired: Desired, observed: Observed): readonly
       ...layoutLast,
     }),
   ]
-  const findingsAbout = (some: readonly Member[]): readonly Finding[] => [
-    ...some.flatMap((member) =>
-      withSubject(aboutMembers(member.name), membershipObstacles(desired, member, observed, remedies)),
+  const findingsAbout = (subset: readonly Member[]): readonly Finding[] => [
+    ...subset.flatMap((member) =>
+      withSubject(aboutMembers(member.name), membershipObstacles(desired, member, observed, fixes)),
     ),
-    ...withSubject(ABOUT_CLUSTER, whole),
+    ...withSubject(ABOUT_CLUSTER, clusterFindings),
   ]
   // Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
   const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)))
@@ -87,13 +87,13 @@ const membershipObstacles = (
   desired: Desired,
   member: Member,
   observed: Observed,
-  remedies: ReturnType<typeof layoutRemedies>,
+  fixes: ReturnType<typeof adviseSeparateRuns>,
 ): readonly HostFinding[] => {
   const { cluster } = observed
   const row = cluster && listedAt(cluster, member.peerUrl)
   if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-    const remedy = row ? layoutLastRemedy(desired, observed) : remedies.members
-    return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }]
+    const fix = row ? adviseLayoutLast(desired, observed) : fixes.members
+    return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }]
   }
   const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {}
   const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(isPlainUrl))
@@ -124,8 +124,8 @@ const membershipObstacles = (
   return when(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
     kind: 'layout-with-urls',
     problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
-    ...remedies.urls,
-    next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${remedies.urls.next}`,
+    ...fixes.urls,
+    next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${fixes.urls.next}`,
   })
 }
 
@@ -135,15 +135,15 @@ export const keepsTlsFiles = ({ layout }: Desired, { files }: HostObserved): boo
   )
 
 /**
- * Checks whether the host has a CA file with other CAs than `ca-cert`. In a new `ca-dir`, that file is
- * somebody else's, such as that of Kubernetes.
+ * Checks whether the host has a CA file with other CAs than `ca-cert`. In a new `ca-dir`, such a file belongs
+ * to other software, such as Kubernetes.
  */
 export const hasOtherCa = ({ certificates }: Desired, { files }: HostObserved): boolean =>
   files.ca !== undefined && !sameCaBundle(files.ca.text, certificates.caPem)
 
 /**
- * Reports what keeps one member from getting the new layout: what it would lose, and the names, files or
- * ports of others that it would clash with. `destination` has the facts of its new places.
+ * Reports what prevents one member from getting the new layout: settings that it would lose, and names, files
+ * or ports that are in use. `destination` has the host's facts for the paths of the new layout.
  */
 export const memberObstacles = (
   target: Desired,
@@ -175,10 +175,10 @@ export const memberObstacles = (
 
 /**
  * Reports a member with passwords that would get `--client-cert-auth` with the new layout. Its JSON gateway
- * would then reject every client whose certificate has a CN. That flag in `etcd-args` is the consent.
+ * would then reject every client whose certificate has a CN. Setting that flag in `etcd-args` accepts this.
  */
 const gatewayObstacles = ({ etcdUser, etcd }: Desired, host: AdoptedMember): readonly HostFinding[] =>
-  when(etcdUser !== undefined && ignoresCertificateNames(host) && !namesUsersByCertificate(etcd.args), {
+  when(etcdUser !== undefined && ignoresCertificateNames(host) && !hasClientCertAuth(etcd.args), {
     kind: 'layout-locks-clients-out',
     problem:
       'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
@@ -219,7 +219,7 @@ const trustObstacles = (
       kind: 'layout-with-other-ca',
       problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
       ...(isOurs
-        ? layoutLastRemedy(target, observed)
+        ? adviseLayoutLast(target, observed)
         : {
             next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
             ...(fitsOwnLayout(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
@@ -240,21 +240,23 @@ const trustObstacles = (
 
 const dataObstacles = (
   { layout }: Desired,
-  { adopted: { layout: now }, exposed = [] }: AdoptedMember,
+  { adopted: { layout: current }, exposed = [] }: AdoptedMember,
 ): readonly HostFinding[] => {
   // A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
-  const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir))
+  const unsafePath = exposed.find(
+    ({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir),
+  )
   return [
-    ...when(now.dataDir !== layout.dataDir || now.walDir !== walFolder(layout), {
+    ...when(current.dataDir !== layout.dataDir || current.walDir !== walDirFlag(layout), {
       kind: 'layout-with-directories',
-      problem: `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
+      problem: `keeps its data or log in another directory than the other members (${[current.dataDir, current.walDir].join(' ').trim()})`,
       next: "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
     }),
-    ...when(open !== undefined && now.serviceUser !== layout.serviceUser, {
+    ...when(unsafePath !== undefined && current.serviceUser !== layout.serviceUser, {
       kind: 'data-owner-unsafe',
-      problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
-      next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
-      advice: { set: { 'service-user': now.serviceUser } },
+      problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${unsafePath?.path}`,
+      next: `set service-user to ${current.serviceUser}, and to change it, first move the data below directories of root`,
+      advice: { set: { 'service-user': current.serviceUser } },
     }),
   ]
 }

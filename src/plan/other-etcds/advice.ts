@@ -1,8 +1,8 @@
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import { portOf } from '../../cluster/member.js'
-import { SERVICE_NAME } from '../../cluster/places.js'
-import type { EtcdPlaces } from '../../etcd/unit/found-start.js'
+import { SERVICE_NAME } from '../../cluster/paths.js'
+import type { EtcdLocations } from '../../etcd/unit/found-start.js'
 import type { AdvisedRun } from '../../failure.js'
 import { when } from '../findings.js'
 
@@ -35,7 +35,7 @@ export type OtherEtcdSituation =
 
 export interface OtherEtcdFacts {
   readonly situation: OtherEtcdSituation
-  readonly places: EtcdPlaces
+  readonly places: EtcdLocations
   /** The name of the unit, or the path of a static pod; empty if there is none. */
   readonly unit: string
 }
@@ -119,7 +119,7 @@ const inputAdvice = (desired: Desired, facts: OtherEtcdFacts): string =>
  * Returns the run that must come first if the inputs give a service another name and other ports at once.
  * Only its ports show which service is to be renamed.
  */
-export const renamingFirst = (desired: Desired, places: EtcdPlaces): AdvisedRun | undefined => {
+export const renamingFirst = (desired: Desired, places: EtcdLocations): AdvisedRun | undefined => {
   const { clientPort, peerPort } = desired.etcd
   const [client, peer] = presentPorts(places)
   if (!isGiven(desired, 'service-name') || !client || !peer) return undefined
@@ -131,7 +131,7 @@ export const renamingFirst = (desired: Desired, places: EtcdPlaces): AdvisedRun 
  * Returns the client port that an etcd advertises and the peer port at which it listens, if they are known.
  * A member that has moved still has its first peer URL among its flags.
  */
-export const presentPorts = ({ clientUrls, peerUrls }: EtcdPlaces): readonly (number | undefined)[] =>
+export const presentPorts = ({ clientUrls, peerUrls }: EtcdLocations): readonly (number | undefined)[] =>
   [clientUrls[0], peerUrls.at(-1)].map((url = '') =>
     /^https?:/.test(url) && URL.canParse(url) ? portOf(url) : undefined,
   )
@@ -140,7 +140,7 @@ export const presentPorts = ({ clientUrls, peerUrls }: EtcdPlaces): readonly (nu
  * Returns the value of the input `wal-dir` for an etcd whose WAL is in `VALUE/wal`. It is empty if the etcd
  * has no separate WAL directory, and undefined if that directory is not named `wal`.
  */
-const walInput = ({ walDir }: EtcdPlaces): string | undefined => {
+const walInput = ({ walDir }: EtcdLocations): string | undefined => {
   if (walDir === '') return ''
   return /^(\/.+)\/wal$/.exec(walDir)?.[1]
 }

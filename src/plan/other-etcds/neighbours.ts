@@ -3,7 +3,7 @@ import { type Desired, stayingAndLeavingMembers, isGiven, type Layout } from '..
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import { bareHost } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { adoptedBinDir, folderOf, USUAL_PEER_PORT } from '../../cluster/places.js'
+import { adoptedBinDir, parentOf, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { METRICS_PORT, readMetricsUrl } from '../../etcd/flags/flags.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
@@ -41,8 +41,8 @@ const asNeighbour = (start: EtcdStart, unit: string, isOurs: boolean): readonly 
       clientPorts: settings.ports('listen-client-urls'),
       peerPorts: settings.ports('listen-peer-urls'),
       metricsPorts: settings.ports('listen-metrics-urls'),
-      binDir: folderOf(start.argv[0] ?? parseExecStart(start.unitText ?? '')?.[0] ?? ''),
-      caDir: folderOf(settings.path('cert-file')),
+      binDir: parentOf(start.argv[0] ?? parseExecStart(start.unitText ?? '')?.[0] ?? ''),
+      caDir: parentOf(settings.path('cert-file')),
       dataDir: settings.path('data-dir'),
     },
   ]
@@ -109,7 +109,7 @@ export const otherServiceMeant = (asked: Desired, hosts: readonly HostObserved[]
   const existing = among(etcdsOn)
   const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore'
   const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing
-  const usual = all.filter(({ peerPorts }) => peerPorts.includes(USUAL_PEER_PORT))
+  const usual = all.filter(({ peerPorts }) => peerPorts.includes(DEFAULT_PEER_PORT))
   const meant = usual.length > 0 ? usual : all
   const [service, ...others] = new Set(meant.map((etcd) => etcd.service))
   const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName)

@@ -2,9 +2,9 @@ import type { Desired } from '../../cluster/desired.js'
 import type { DormantEtcdFact, ForeignEtcdFact, UnexplainedData } from '../../cluster/facts/etcds.js'
 import { type Member, urlHostname, portOf } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { unitName, isWithin } from '../../cluster/places.js'
+import { unitName, isWithin } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
-import { type EtcdPlaces, UNKNOWN_PLACES, findPlaces } from '../../etcd/unit/found-start.js'
+import { type EtcdLocations, UNKNOWN_LOCATIONS, locationsOf } from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import type { AdvisedRun } from '../../failure.js'
 import { currentMemberOn } from '../state/current-member.js'
@@ -23,7 +23,7 @@ export type Relation = 'member' | 'data' | 'ports' | 'beside'
 const DEFAULT_PORTS = { client: 2379, peer: 2380 }
 
 /** Unknown addresses count as etcd's default ports. */
-export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces): Relation => {
+export const relationOf = (desired: Desired, member: Member, places: EtcdLocations): Relation => {
   const { etcd, layout } = desired
   const urls = [...places.peerUrls, ...places.clientUrls]
   if (
@@ -46,7 +46,7 @@ export const relationOf = (desired: Desired, member: Member, places: EtcdPlaces)
 }
 
 /** A function that classifies an etcd. `called` is the name of its unit or container. */
-export type Relate = (desired: Desired, member: Member, places: EtcdPlaces, called: string) => Relation
+export type Relate = (desired: Desired, member: Member, places: EtcdLocations, called: string) => Relation
 
 /** The values of inputs that are not set. */
 const INPUT_DEFAULTS = { clientPort: 2379, peerPort: 2380, serviceName: 'etcd' }
@@ -131,11 +131,11 @@ export const dormantOthers = (
   relate: Relate = relationOf,
 ): readonly OtherEtcd[] => {
   const { foreignEtcd, dormantEtcd = [], foundData = [] } = host
-  const live = foreignEtcd.map((fact) => findPlaces(fact) ?? UNKNOWN_PLACES)
+  const live = foreignEtcd.map((fact) => locationsOf(fact) ?? UNKNOWN_LOCATIONS)
   // Our own running service is among these facts if its unit is not one that an administrator wrote.
   const own = (name: string): boolean => host.process !== undefined && name === unitName(desired.layout)
   const dormant = dormantEtcd.flatMap((fact) => {
-    const places = own(fact.name) ? undefined : findPlaces(fact)
+    const places = own(fact.name) ? undefined : locationsOf(fact)
     return places === undefined || isRunningStaticPod(fact, places, foreignEtcd, live)
       ? []
       : [{ fact, places }]
@@ -156,9 +156,9 @@ export const dormantOthers = (
 
 const isRunningStaticPod = (
   { kind }: DormantEtcdFact,
-  { dataDir, peerUrls }: EtcdPlaces,
+  { dataDir, peerUrls }: EtcdLocations,
   facts: readonly ForeignEtcdFact[],
-  live: readonly EtcdPlaces[],
+  live: readonly EtcdLocations[],
 ): boolean =>
   kind === 'manifest' &&
   live.some(
@@ -173,7 +173,7 @@ const describeRunningEtcd = (
   fact: ForeignEtcdFact,
   relate: Relate = relationOf,
 ): OtherEtcd => {
-  const places = findPlaces(fact) ?? UNKNOWN_PLACES
+  const places = locationsOf(fact) ?? UNKNOWN_LOCATIONS
   const { pid, unit, container, byHand } = fact
   const relation = relate(desired, member, places, container ?? unit)
   const where =
@@ -203,7 +203,7 @@ const describeRunningEtcd = (
 const secondClusterAdvice = (
   desired: Desired,
   member: Member,
-  places: EtcdPlaces,
+  places: EtcdLocations,
   relation: Relation,
 ): string =>
   relation === 'member' && relationOf(desired, member, places) === 'beside'
@@ -213,7 +213,7 @@ const secondClusterAdvice = (
 const runningSituation = (
   relation: Relation,
   { unit, container, byHand }: ForeignEtcdFact,
-  { configFile }: EtcdPlaces,
+  { configFile }: EtcdLocations,
 ) => {
   if (relation === 'beside') return 'beside' as const
   if (relation === 'data') return 'data in use' as const
@@ -239,7 +239,7 @@ const describeDormantEtcd = (
   desired: Desired,
   member: Member,
   fact: DormantEtcdFact,
-  places: EtcdPlaces,
+  places: EtcdLocations,
   relate: Relate,
 ): OtherEtcd => {
   const { kind, name, state, enabled, dataIn } = fact
@@ -284,7 +284,7 @@ const describeOrphanData = (
   member: Member,
   { dir, holder }: UnexplainedData,
 ): OtherEtcd => {
-  const places = { ...UNKNOWN_PLACES, dataDir: dir }
+  const places = { ...UNKNOWN_LOCATIONS, dataDir: dir }
   const relation = relationOf(desired, member, places)
   const who =
     holder === undefined ? '' : `, which ${holder.command || 'a process'} (pid ${holder.pid}) has open`
@@ -301,7 +301,7 @@ const describeOrphanData = (
   }
 }
 
-const configFileClause = ({ configFile }: EtcdPlaces): string =>
+const configFileClause = ({ configFile }: EtcdLocations): string =>
   configFile === '' ? '' : `, according to its config file ${configFile}`
 
 /** Products that keep etcd data in well-known directories. */
@@ -331,12 +331,12 @@ const outsideOwnService = (
 export const adviceOnMoved = (desired: Desired, host: HostObserved): string =>
   adviceOnOtherEtcd(desired, {
     situation: 'moved',
-    places: currentMemberOn(host) ?? UNKNOWN_PLACES,
+    places: currentMemberOn(host) ?? UNKNOWN_LOCATIONS,
     unit: unitName(desired.layout),
   })
 
 export const adviceOnSameServiceName = (desired: Desired, member: Member, host: HostObserved): string => {
-  const places = currentMemberOn(host) ?? UNKNOWN_PLACES
+  const places = currentMemberOn(host) ?? UNKNOWN_LOCATIONS
   const relation = relationOf(desired, member, places)
   const isRunning = host.process !== undefined
   const unit = unitName(desired.layout)

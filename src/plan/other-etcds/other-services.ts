@@ -3,8 +3,8 @@ import type { Desired } from '../../cluster/desired.js'
 import type { EtcdStart } from '../../cluster/facts/etcds.js'
 import { hasUrlWithPort, type Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { unitName } from '../../cluster/places.js'
-import { findPlaces } from '../../etcd/unit/found-start.js'
+import { unitName } from '../../cluster/paths.js'
+import { locationsOf } from '../../etcd/unit/found-start.js'
 import type { HostFinding } from '../findings.js'
 import { currentMemberOn } from '../state/current-member.js'
 import { conflictsWithMember, dormantOthers, runningOtherEtcds } from './other-etcds.js'
@@ -33,7 +33,7 @@ export const otherServiceFindings = (
 ): readonly HostFinding[] => {
   const { layout } = desired
   const settled = hasRequestedPorts(desired, host)
-  const hasData = (other: EtcdStart): boolean => findPlaces(other)?.dataDir === layout.dataDir
+  const hasData = (other: EtcdStart): boolean => locationsOf(other)?.dataDir === layout.dataDir
   // A path inside a container is not that of the host.
   const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)))
   const dormantEtcd = (host.dormantEtcd ?? []).filter(

@@ -3,7 +3,7 @@ import type { Layout } from '../../cluster/desired.js'
 import type { DormantEtcdFact } from '../../cluster/facts/etcds.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { folderOf, unitName } from '../../cluster/places.js'
+import { parentOf, unitName } from '../../cluster/paths.js'
 import { startSettings } from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 
@@ -25,7 +25,7 @@ export const replacedUnits = (
     return (
       settings !== undefined &&
       (settings.path('data-dir') === layout.dataDir ||
-        folderOf(settings.path('cert-file')) === layout.caDir ||
+        parentOf(settings.path('cert-file')) === layout.caDir ||
         settings.urls('initial-advertise-peer-urls').includes(member.peerUrl))
     )
   }

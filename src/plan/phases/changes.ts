@@ -1,11 +1,11 @@
 /** The phases that change the layout, the data directories or the member list. None changes the release. */
 import type { Desired } from '../../cluster/desired.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
-import { evidenceOf } from '../bootstrap/evidence.js'
+import { classifyHost } from '../bootstrap/evidence.js'
 import { findDataMoves, planDataMoves } from '../members/move-data.js'
 import { planMembers } from '../members/plan-members.js'
-import { distrustsCa, learnerOf, planLearnersAndLostMembers } from '../members/unfinished.js'
-import { membershipChange } from '../members/who-joins-and-leaves.js'
+import { hasUntrustedCa, learnerOf, planLearnersAndLostMembers } from '../members/unfinished.js'
+import { membershipChange } from '../members/membership-change.js'
 import { isLayoutPending, planNewLayout } from '../new-layout/new-layout.js'
 import { finalStep } from '../step.js'
 import { needsTlsBeforeLayout } from '../tls/steps.js'
@@ -49,12 +49,14 @@ export const changeMembers: Change = (input) => {
   const target = withRequestedRelease(input)
   const change = membershipChange(target, observed)
   if (change === undefined) return undefined
-  const evidence = target.members.map((member) => evidenceOf(target, observed, member))
+  const evidence = target.members.map((member) => classifyHost(target, observed, member))
   const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence })
   if (refusal) return finalStep(refusal, target)
   const planned = planMembers(target, observed, change, now)
   // A learner has its certificate already, and no member can be restarted with a new CA until it votes.
   const learnerFirst =
-    distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now)
+    hasUntrustedCa(planned) &&
+    learnerOf(target, observed) &&
+    planLearnersAndLostMembers(target, observed, now)
   return stepWithOwnTarget(learnerFirst || planned)
 }

@@ -15,9 +15,9 @@ import { refusalOfExpiredCa } from '../certificates/outdated-ca.js'
 import { refusalOfUnlimitedStep } from '../change/rollout.js'
 import { refusalOfLockedOut } from '../checks/authentication.js'
 import { refusalWithoutMoveData } from '../members/move-data.js'
-import { refusalInOtherLayout } from '../members/needs-our-unit.js'
+import { refusalOfAdoptedChange } from '../members/adopted-limits.js'
 import { networkFindings } from '../members/networks.js'
-import { refusalOfClonedData, refusalOfMoving, withNewAddresses } from '../members/new-address.js'
+import { refusalOfClonedData, refusalOfAddressChange, withNewAddresses } from '../members/new-address.js'
 import { refusalIfCannotStart } from '../recovery/cannot-start.js'
 import { certifiedIn } from '../stages/planners.js'
 import { asInterim, finalStep, hasWork, type PlanFor } from '../step.js'
@@ -49,13 +49,13 @@ export const membersCanStart: CheckOrRepair = ({ applicable, observed }) =>
   stepFor(refusalIfCannotStart(applicable, observed), applicable)
 
 export const layoutAllowsRequest: CheckOrRepair = ({ request, isReadOnly, observed }) =>
-  isReadOnly ? undefined : stepFor(refusalInOtherLayout(request, observed), request)
+  isReadOnly ? undefined : stepFor(refusalOfAdoptedChange(request, observed), request)
 
 export const dataIsConsistent: CheckOrRepair = ({ applicable, observed }) =>
   stepFor(refusalOfDivergence(observed) ?? refusalOfClonedData(applicable, observed), applicable)
 
 export const addressesCanChange: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
-  stepFor(refusalOfMoving(applicable, observed, addressChanges), applicable)
+  stepFor(refusalOfAddressChange(applicable, observed, addressChanges), applicable)
 
 export const dataIsInPlace: CheckOrRepair = ({ applicable, observed, addressChanges }) =>
   stepFor(refusalWithoutMoveData(applicable, withNewAddresses(observed, addressChanges)), applicable)

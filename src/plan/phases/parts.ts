@@ -2,15 +2,15 @@
  * The parts of a request, and the current value of each. The target of a phase that makes a change has the
  * requested value for the parts that the phase owns, and the current value for the others.
  */
-import { standInAddress } from '../../cluster/addresses.js'
+import { substituteAddress } from '../../cluster/addresses.js'
 import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { walFolder } from '../../cluster/places.js'
+import { walDirFlag } from '../../cluster/paths.js'
 import { socketsOf } from '../../etcd/settings/in-force.js'
 import { urlsInEffect } from '../../etcd/settings/tls.js'
 import { isUp } from '../checks/surplus-members.js'
-import { withSourcesKept } from '../members/networks.js'
+import { withSourceAddressesKept } from '../members/networks.js'
 import { withOldAddresses } from '../members/new-address.js'
 import { startFlagsOf } from '../state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../state/adopted.js'
@@ -93,7 +93,7 @@ const CURRENT: {
 } = {
   addresses: (request, observed) => {
     const moved = findMovedMembers(request, observed)
-    return moved.length === 0 ? {} : withSourcesKept(withOldAddresses(request, moved), observed)
+    return moved.length === 0 ? {} : withSourceAddressesKept(withOldAddresses(request, moved), observed)
   },
 
   members: ({ members, leaving = [] }, observed) => {
@@ -113,7 +113,7 @@ const CURRENT: {
       keptDirectories({ ...request, leftOut }, presentMembers(request, hosts))
     const found = kept(KEPT_INPUTS)
     // An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
-    const directories = walFolder(found) === walFolder(request.layout) ? kept(['data-dir']) : found
+    const directories = walDirFlag(found) === walDirFlag(request.layout) ? kept(['data-dir']) : found
     return { layout: { ...request.layout, ...directories } }
   },
 
@@ -175,7 +175,7 @@ const withCurrentListeners = (member: Member, host: AdoptedMember): Member => {
   const { listen, ...withoutListen } = member
   // Behind NAT, `listen=` says how to reach the member.
   const isBehindNat =
-    standInAddress(member) !== undefined &&
+    substituteAddress(member) !== undefined &&
     !socketsOf(settings, 'listen-client-urls').some(({ address }) => address === member.address)
   return {
     ...(isBehindNat ? member : withoutListen),

@@ -9,16 +9,16 @@ import { planOutdatedListRepair } from '../members/outdated-list.js'
 import { planUnfinishedMoves } from '../members/unfinished.js'
 import { isLayoutPending } from '../new-layout/new-layout.js'
 import { planForceNewCluster } from '../recovery/force.js'
-import { planStartElsewhere } from '../recovery/start-elsewhere.js'
+import { planStartAtNewAddress } from '../recovery/start-at-new-address.js'
 import { planStart } from '../recovery/stopped.js'
-import { planUnprovenSwitch } from '../users/plan-users.js'
+import { planAuthenticationRollback } from '../users/plan-users.js'
 import { type CheckOrRepair, stepFor, stepWithOwnTarget, withFlagsKept } from './phase.js'
 
 export const finishDataMoves: CheckOrRepair = ({ request, observed }) =>
   stepFor(planUnfinishedMoves(request, observed), request)
 
 export const revertAuthenticationSwitch: CheckOrRepair = ({ request, observed }) =>
-  stepFor(planUnprovenSwitch(observed), request)
+  stepFor(planAuthenticationRollback(observed), request)
 
 /** With a new layout ahead, the run would stop before the other members have rejoined. */
 export const forceNewCluster: CheckOrRepair = ({ request, observed }) =>
@@ -28,7 +28,7 @@ export const forceNewCluster: CheckOrRepair = ({ request, observed }) =>
 export const startAtNewAddress: CheckOrRepair = (input) => {
   const { applicable, isReadOnly, observed, now } = input
   if (isReadOnly) return undefined
-  return stepFor(planStartElsewhere(withFlagsKept(applicable, input), observed, now), applicable)
+  return stepFor(planStartAtNewAddress(withFlagsKept(applicable, input), observed, now), applicable)
 }
 
 /** A member that is to get a new address still counts as the voter that it is. */

@@ -5,7 +5,7 @@ import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blocked } from '../blocked.js'
 import { planBootstrap } from '../bootstrap/bootstrap.js'
 import { refusalOfClusterState } from '../bootstrap/cluster-state.js'
-import { judgeSituation } from '../bootstrap/situation.js'
+import { classifySituation } from '../bootstrap/situation.js'
 import { type ChangeOptions, planChange } from '../change/change.js'
 import { when } from '../findings.js'
 import { networkFindings } from '../members/networks.js'
@@ -14,14 +14,14 @@ import {
   refusalWithoutCertificate,
   withNewAddresses,
 } from '../members/new-address.js'
-import { membershipChange, mustRestartFirst, refusalOfBootstrap } from '../members/who-joins-and-leaves.js'
+import { membershipChange, mustRestartFirst, refusalOfBootstrap } from '../members/membership-change.js'
 import { bringsMembersBack, type Plan } from '../plan.js'
 import { snapshotsMustWait } from '../release/raft-snapshots.js'
 import { membersIn } from '../stage.js'
 import { servedVersions } from '../state/versions.js'
 import { asInterim, finalStep, hasNoOwnWork, hasWork, interimStep, isIdle, type PlanFor } from '../step.js'
 import { type Waypoints, waypointsTo } from '../steps/waypoints.js'
-import { openTlsSteps, planTlsStep } from '../tls/steps.js'
+import { pendingTlsSteps, planTlsStep } from '../tls/steps.js'
 import {
   NEW_TOKEN,
   resolveRelease,
@@ -57,7 +57,7 @@ export const certifyNewAddresses: Change = (input) => {
 export const bootstrapOrRoll: Change = (input) => {
   const { target, observed, moving } = input
   const step = planCluster(input)
-  const needsTls = step.target.isFinal && openTlsSteps(target, observed).length > 0
+  const needsTls = step.target.isFinal && pendingTlsSteps(target, observed).length > 0
   if (needsTls && isIdle(step)) return undefined
   // Once all have moved, certificates may lose the addresses that led to the old ones.
   const hasSources = moving.length > 0 && target.members.some(({ sources }) => sources)
@@ -66,7 +66,7 @@ export const bootstrapOrRoll: Change = (input) => {
 
 export const enableTls: Change = (input) => {
   const { target, observed, now } = input
-  const [step] = openTlsSteps(target, observed)
+  const [step] = pendingTlsSteps(target, observed)
   if (step === undefined) return undefined
   // The previous phase had nothing to do, but only its target has the release and flags that members keep.
   const { target: reached, logLines } = planCluster(input)
@@ -79,7 +79,7 @@ const planCluster = (input: ChangeInput): PlanFor => {
   const { target, moving, now, newToken = NEW_TOKEN } = input
   const refuse = (plan: Plan): PlanFor => finalStep(plan, target)
   const observed = withoutLeavingHosts(target, input.observed)
-  const situation = judgeSituation(target, observed)
+  const situation = classifySituation(target, observed)
   if (situation.kind === 'mixed') return refuse(blocked(situation.summary, { findings: situation.findings }))
   const refusal = refusalOfClusterState(target, observed, situation)
   if (refusal) return refuse(refusal)

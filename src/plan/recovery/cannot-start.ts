@@ -9,20 +9,19 @@ import { when } from '../findings.js'
 import { aboutMembers, type Finding, type Plan } from '../plan.js'
 import { fitsOwnLayout } from '../state/adopted.js'
 import { findSurvivors } from '../state/survivors.js'
-import { stoppedMembersToMove } from './start-elsewhere.js'
+import { stoppedMembersToMove } from './start-at-new-address.js'
 
 /**
- * Returns a blocked plan if members cannot start because etcd may not write to their data or, without a
- * quorum, their hosts have lost their addresses. Call it before other checks, which would take such members
- * for lost.
+ * Refuses the run if members cannot start because etcd may not write to their data or, without a quorum,
+ * their hosts have lost their addresses. Call this before other checks, which would treat them as lost.
  */
 export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan | undefined => {
   const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member))
-  const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
+  const isQuorumLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed)
   const findings = hosts.flatMap((host): readonly Finding[] => [
     ...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
     // With a quorum, now or after one start, the member list can be given the new address.
-    ...(isLost ? addressFindings(host) : []),
+    ...(isQuorumLost ? addressFindings(host) : []),
   ])
   return blockedIfAny(
     'members still have their data, but a problem on their hosts keeps them from starting',
@@ -35,14 +34,14 @@ export const refusalIfCannotStart = (desired: Desired, observed: Observed): Plan
  * must still have their addresses.
  */
 const regainsQuorumAtNewAddress = (desired: Desired, observed: Observed): boolean => {
-  const standing = findSurvivors(desired, observed)
-  const atOwnAddress = standing?.holders.filter(({ member }) => {
+  const survivors = findSurvivors(desired, observed)
+  const atOwnAddress = survivors?.holders.filter(({ member }) => {
     const host = observed.hosts.find((candidate) => candidate.member === member)
     return host !== undefined && missingAddresses(host).length === 0
   })
   return (
-    standing !== undefined &&
-    (atOwnAddress ?? []).length + 1 >= standing.quorum &&
+    survivors !== undefined &&
+    (atOwnAddress ?? []).length + 1 >= survivors.quorum &&
     stoppedMembersToMove(desired, observed).length > 0
   )
 }
@@ -53,16 +52,16 @@ const unwritableDataFindings = (
 ): readonly Finding[] => {
   if (locked === undefined) return []
   const { path, user, owner } = locked
-  const folders = [dataDir, ...when(walDir !== '', walDir)]
+  const directories = [dataDir, ...when(walDir !== '', walDir)]
   const cause =
     owner === user
       ? {
           problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
-          next: `check that its file system is not read-only, and run ${shell`chmod -R u+rwX ${folders}`} there`,
+          next: `check that its file system is not read-only, and run ${shell`chmod -R u+rwX ${directories}`} there`,
         }
       : {
           problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
-          next: `run ${shell`chown -R ${user}: ${folders}`} there`,
+          next: `run ${shell`chown -R ${user}: ${directories}`} there`,
         }
   return [{ kind: 'data-not-writable', about: aboutMembers(member), ...cause }]
 }

@@ -2,7 +2,7 @@ import { type Desired, stayingAndLeavingMembers, type ForceNewCluster } from '..
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { blocked } from '../blocked.js'
-import { dormantEvidence, type Evidence, evidenceOf, FINDING_KINDS } from '../bootstrap/evidence.js'
+import { stoppedEtcdEvidence, type Evidence, classifyHost, FINDING_KINDS } from '../bootstrap/evidence.js'
 import { reworkFindings } from '../checks/checks.js'
 import { when } from '../findings.js'
 import { summaryOf, aboutInput, aboutMembers, type Finding, type Plan } from '../plan.js'
@@ -36,27 +36,27 @@ export const refusalOfUnknownSurvivor = ({ force, members }: Desired): Plan | un
 export const survivorFindings = (
   desired: Desired,
   { member, clusterId, gone }: ForceNewCluster,
-  standing: Survivors,
+  survivors: Survivors,
   { hosts }: Observed,
 ): readonly Finding[] => {
-  const { holders, quorum, majorities } = standing
+  const { holders, quorum, majorities } = survivors
   const survivor = holders.find((entry) => entry.member === member)
-  const [best] = holders
-  if (clusterId !== standing.clusterId) {
+  const [newest] = holders
+  if (clusterId !== survivors.clusterId) {
     return [
       {
         kind: 'confirm-mismatch',
         about: aboutInput('confirm'),
-        problem: `is set to cluster ${clusterId}, but the data on these hosts belongs to ${clusterNamed(standing.clusterId)}`,
+        problem: `is set to cluster ${clusterId}, but the data on these hosts belongs to ${clusterNamed(survivors.clusterId)}`,
         next: 'check hosts and confirm',
       },
     ]
   }
   // An interrupted run may have made it the only member already. This run completes that.
   const isAlone = quorum === 1 && survivor !== undefined
-  const others = majorities.find(({ members }) => members.some((name) => name !== member))
-  if (others !== undefined || (hasDataForQuorum(standing) && !isAlone)) {
-    const enough = others ?? { members: holders.map((entry) => entry.member), quorum }
+  const otherMajority = majorities.find(({ members }) => members.some((name) => name !== member))
+  if (otherMajority !== undefined || (hasDataForQuorum(survivors) && !isAlone)) {
+    const enough = otherMajority ?? { members: holders.map((entry) => entry.member), quorum }
     return [
       {
         kind: 'force-not-needed',
@@ -67,15 +67,15 @@ export const survivorFindings = (
       },
     ]
   }
-  if (best === undefined || survivor === undefined) {
+  if (newest === undefined || survivor === undefined) {
     const damaged = hosts.find((entry) => entry.member === member)?.damaged
     return [
       {
         kind: damaged === undefined ? 'data-missing' : 'data-damaged',
         about: aboutMembers(member),
         problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
-        next: best
-          ? `set force-new-cluster to ${best.member}, which has the most recent data`
+        next: newest
+          ? `set force-new-cluster to ${newest.member}, which has the most recent data`
           : 'restore a snapshot: see docs/restore.md',
       },
     ]
@@ -102,13 +102,13 @@ export const survivorFindings = (
       },
     ]
   }
-  const ahead = databaseAheadFinding(desired, { survivor: best, holders, gone })
+  const ahead = databaseAheadFinding(desired, { survivor: newest, holders, gone })
   if (ahead) return [ahead]
-  return when(hasNewerLog(best, survivor), {
+  return when(hasNewerLog(newest, survivor), {
     kind: 'survivor-not-newest',
     about: aboutMembers(member),
-    problem: `holds older data (${describeExtent(survivor)}) than ${best.member} (${describeExtent(best)})`,
-    next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
+    problem: `holds older data (${describeExtent(survivor)}) than ${newest.member} (${describeExtent(newest)})`,
+    next: `set force-new-cluster to ${newest.member}; if that member's data is damaged, move it aside there first`,
   })
 }
 
@@ -165,16 +165,16 @@ export const otherMemberFindings = (
       kind,
       clause,
       next = ADVICE[kind] ?? 'leave its host out of hosts',
-    } = evidenceOf(desired, observed, member)
+    } = classifyHost(desired, observed, member)
     if (hostOf(observed, member).hasMemberData) return []
     const about = aboutMembers(member.name)
     if (kind === 'foreign' || kind === 'unlinked')
       return [{ kind: FINDING_KINDS[kind], about, problem: clause, next }]
-    // Data of the old cluster in another place would come back with the next boot.
-    const rest = dormantEvidence(desired, observed, member)
-    return rest === undefined
+    // An etcd with data of the old cluster in another directory would start at the next boot.
+    const stopped = stoppedEtcdEvidence(desired, observed, member)
+    return stopped === undefined
       ? []
-      : [{ kind: 'other-etcd' as const, about, problem: rest.clause, next: rest.next ?? next }]
+      : [{ kind: 'other-etcd' as const, about, problem: stopped.clause, next: stopped.next ?? next }]
   }),
 ]
 
@@ -184,34 +184,34 @@ export const otherMemberFindings = (
  * that are lost later. They rejoin in a later plan of the same run.
  */
 export const planForceNewCluster = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
 ): { readonly plan: Plan; readonly desired: Desired } | undefined => {
-  const { force } = asked
-  const standing = force && findSurvivors(asked, observed)
-  if (force === undefined || standing === undefined) return undefined
+  const { force } = requested
+  const survivors = force && findSurvivors(requested, observed)
+  if (force === undefined || survivors === undefined) return undefined
   const findings = [
-    ...survivorFindings(asked, force, standing, observed),
-    ...asked.members.flatMap((member) =>
-      member.name === force.member ? reworkFindings(asked, observed, member) : [],
+    ...survivorFindings(requested, force, survivors, observed),
+    ...requested.members.flatMap((member) =>
+      member.name === force.member ? reworkFindings(requested, observed, member) : [],
     ),
-    ...otherMemberFindings(asked, observed, force, standing),
+    ...otherMemberFindings(requested, observed, force, survivors),
   ]
   if (findings.length > 0) {
     return {
-      desired: asked,
+      desired: requested,
       plan: blocked(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
     }
   }
   const survivor = observed.hosts.find(({ member }) => member === force.member)
-  const version = asked.release.version || (survivor?.binaries.etcd?.version ?? '')
-  const desired = { ...asked, release: { ...asked.release, version } }
-  const extent = describeExtent(standing.holders.find(({ member }) => member === force.member)!)
+  const version = requested.release.version || (survivor?.binaries.etcd?.version ?? '')
+  const desired = { ...requested, release: { ...requested.release, version } }
+  const extent = describeExtent(survivors.holders.find(({ member }) => member === force.member)!)
   return {
     desired,
     plan: {
       kind: 'ready',
-      clusterId: standing.clusterId,
+      clusterId: survivors.clusterId,
       units: [],
       stages: stagesFor({
         ...NO_WORK,
@@ -221,10 +221,10 @@ export const planForceNewCluster = (
         force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
       }),
       ...summaryOf(
-        standing.clusterId,
+        survivors.clusterId,
         `rebuild it from ${force.member}, and rename and keep the data of the other members`,
       ),
-      notes: [describeLostWrites(standing.missing), 'the other hosts then rejoin with empty data'],
+      notes: [describeLostWrites(survivors.missing), 'the other hosts then rejoin with empty data'],
     },
   }
 }

@@ -23,27 +23,27 @@ export const recoveryOptions = (
   desired: Pick<Desired, 'members' | 'leaving' | 'layout' | 'layouts'>,
   observed: Observed,
 ): readonly Finding[] => {
-  const standing = findSurvivors(desired, observed)
-  if (standing === undefined || mayRegainQuorum(standing)) return []
-  const { holders, missing, unstarted } = standing
-  const [best, ...others] = holders
+  const survivors = findSurvivors(desired, observed)
+  if (survivors === undefined || mayRegainQuorum(survivors)) return []
+  const { holders, missing, unstarted } = survivors
+  const [newest, ...others] = holders
   const ahead =
-    best &&
-    databaseAheadFinding(desired, { survivor: best, holders, gone: unlistedMembers(standing, observed) })
-  const second = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`
+    newest &&
+    databaseAheadFinding(desired, { survivor: newest, holders, gone: unlistedMembers(survivors, observed) })
+  const secondOption = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`
   return [
-    losslessOption(standing),
+    losslessOption(survivors),
     ...(ahead
-      ? [{ ...ahead, kind: 'option-restore-database' as const, next: `${second}: ${ahead.next}` }]
+      ? [{ ...ahead, kind: 'option-restore-database' as const, next: `${secondOption}: ${ahead.next}` }]
       : []),
-    ...(best === undefined || ahead
+    ...(newest === undefined || ahead
       ? []
       : [
           {
             kind: 'option-force-new-cluster' as const,
-            about: aboutMembers(best.member),
-            problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
-            next: `${second}: ${howToRebuild(best.member, standing, observed)}`,
+            about: aboutMembers(newest.member),
+            problem: `holds the most recent data (${describeExtent(newest)})${others.map((entry) => describeComparison(entry, newest)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
+            next: `${secondOption}: ${howToRebuild(newest.member, survivors, observed)}`,
           },
         ]),
     {
@@ -100,17 +100,17 @@ export const describeExtent = ({ last, revision }: OfflineData): string =>
     ...(revision === undefined ? [] : [`revision ${revision}`]),
   ].join('; ')
 
-const describeComparison = (entry: OfflineData, best: OfflineData): string =>
-  `, ${hasNewerLog(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`
+const describeComparison = (entry: OfflineData, newest: OfflineData): string =>
+  `, ${hasNewerLog(newest, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`
 
-const howToRebuild = (member: string, standing: Survivors, observed: Observed): string => {
-  const { clusterId } = standing
+const howToRebuild = (member: string, survivors: Survivors, observed: Observed): string => {
+  const { clusterId } = survivors
   const survivor = observed.hosts.find((host) => host.member === member)
   const config = survivor && unitSettings(survivor)?.configFile
   const why = config ? `etcd reads only ${config.path}` : survivor && whyNotForceable(survivor)
   if (why !== undefined)
     return `rebuild it by hand, because ${why}; see docs/existing-clusters.md#rebuild-from-one-member`
-  const gone = unlistedMembers(standing, observed)
+  const gone = unlistedMembers(survivors, observed)
   const inputs =
     gone.length === 0
       ? `force-new-cluster: ${member} and confirm: ${clusterId}`

@@ -3,7 +3,7 @@ import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js
 import { type Member, quorumOf, hasPeerAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { clusterNamed, type Observed, type OfflineData } from '../../cluster/observed.js'
-import { toolPath, unitName } from '../../cluster/places.js'
+import { toolPath, unitName } from '../../cluster/paths.js'
 import { count } from '../../text.js'
 import { blocked } from '../blocked.js'
 import { alarmsAfterRepair } from '../checks/alarms.js'
@@ -13,8 +13,8 @@ import { memberIdentityFindings, foreignDataFindings } from '../checks/identity.
 import { isCutOff } from '../checks/links.js'
 import { surplusFinding } from '../checks/surplus-members.js'
 import { type HostFinding, when, withSubject } from '../findings.js'
-import { unprovenMemberFindings } from '../members/adopted.js'
-import { membershipChange } from '../members/who-joins-and-leaves.js'
+import { unverifiedMemberFindings } from '../members/adopted.js'
+import { membershipChange } from '../members/membership-change.js'
 import { conflictsWithMember, runningOtherEtcds } from '../other-etcds/other-etcds.js'
 import { otherServiceFindings } from '../other-etcds/other-services.js'
 import { DEPLOY_FIRST, aboutMembers, type Finding, type Plan } from '../plan.js'
@@ -23,18 +23,19 @@ import { stagesFor } from '../stages/planners.js'
 import { hostOf } from '../state/hosts.js'
 import { listedAt, membershipDifferences } from '../state/member-list.js'
 import { type Survivors, hasDataForQuorum, findSurvivors } from '../state/survivors.js'
+/** Decides whether stopped members can safely be started before any other work, and plans their start. */
 
 /**
  * Reports why no member of a stopped cluster may be started: there are competing versions of its data, or a
  * member outside `hosts` may still serve.
  */
 export const unsafeStartFindings = (
-  standing: Survivors,
+  survivors: Survivors,
   { offlineData = [] }: Observed,
 ): readonly Finding[] => {
-  const { others, answering, clusterId } = standing
-  const rivals = membersOfRivalQuorum(standing, offlineData)
-  const unknown = membersUnknownToOthers(standing)
+  const { others, answering, clusterId } = survivors
+  const rivals = membersOfRivalQuorum(survivors, offlineData)
+  const unknown = membersUnknownToOthers(survivors)
   return [
     ...others.map(({ member, of }) => ({
       kind: 'data-of-other-cluster' as const,
@@ -59,7 +60,7 @@ export const unsafeStartFindings = (
     ...when(rivals.length > 0, {
       kind: 'split-cluster',
       about: aboutMembers(...rivals),
-      problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+      problem: `could serve without ${survivors.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
       next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
     }),
   ]
@@ -84,13 +85,13 @@ const membersUnknownToOthers = ({ holders }: Survivors): readonly string[] =>
       const { memberId } = own.of
       // A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
       // peers are counted.
-      const records = (by: OfflineData, isUp: boolean): boolean =>
-        by.members.some(({ id }) => id === memberId) && recordsStartOf(by, memberId) === isUp
-      const count = (isUp: boolean): number => holders.filter((entry) => records(entry, isUp)).length
+      const recordsAs = (data: OfflineData, isUp: boolean): boolean =>
+        data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === isUp
+      const count = (isUp: boolean): number => holders.filter((entry) => recordsAs(entry, isUp)).length
       // Members that bootstrapped it again know each other.
-      const others = holders.filter((entry) => records(entry, false))
-      const areTogether = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)))
-      return records(own, true) && areTogether && count(false) >= count(true)
+      const others = holders.filter((entry) => recordsAs(entry, false))
+      const knowEachOther = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)))
+      return recordsAs(own, true) && knowEachOther && count(false) >= count(true)
     })
     .map(({ member }) => member)
 
@@ -102,28 +103,30 @@ const membersOfRivalQuorum = (
   { holders, clusterId }: Survivors,
   offlineData: readonly OfflineData[],
 ): readonly string[] => {
-  const left = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
-  const known = ({ members }: OfflineData): string =>
+  const unlisted = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry))
+  const voterIds = ({ members }: OfflineData): string =>
     members
       .flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
       .sort()
       .join()
-  return left
+  return unlisted
     .filter((entry) => {
-      const voters = known(entry).split(',')
-      const same = left.filter((other) => known(other) === known(entry) && voters.includes(other.of.memberId))
+      const voters = voterIds(entry).split(',')
+      const same = unlisted.filter(
+        (other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId),
+      )
       return voters.includes(entry.of.memberId) && same.length >= quorumOf(voters.length)
     })
     .map(({ member }) => member)
 }
 
 export const startFindings = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   member: Member,
   host: HostObserved,
 ): readonly HostFinding[] => {
-  const desired = withPresentLayout(asked, host)
+  const desired = withPresentLayout(requested, host)
   // Without a unit, the data that was found may be that of another service.
   const taken = host.service.loadState === 'not-found' ? otherServiceFindings(desired, member, host) : []
   const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host)
@@ -152,7 +155,7 @@ const incompleteDataFindings = (
     next: 'bring its disk back (is it mounted?)',
   })
 
-/** Without `prune`, reports adopted voters that `hosts` lacks, because another cluster may be meant. */
+/** Without `prune`, reports adopted voters that `hosts` omits, because the user may mean another cluster. */
 const unlistedVoterFindings = (
   desired: Desired,
   observed: Observed,
@@ -200,9 +203,9 @@ type StartDecision =
  * is unsafe. Returns undefined if none must be started first, or if that would not restore a lost quorum.
  */
 export const planStart = (desired: Desired, observed: Observed, now: Date): Plan | undefined => {
-  const judged = decideStart(desired, observed, now)
-  if (judged?.kind !== 'start') return judged?.plan
-  const { clusterId, members, reason } = judged
+  const decision = decideStart(desired, observed, now)
+  if (decision?.kind !== 'start') return decision?.plan
+  const { clusterId, members, reason } = decision
   const stopped = members.map(({ name }) => ({ member: name, reason }))
   const warnings = alarmsAfterRepair(observed.cluster)
   return {
@@ -241,10 +244,10 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
     )
   )
     return []
-  const judged = decideStart(desired, observed, now)
-  if (judged?.kind === 'blocked') return []
-  const rolled = blocksRestarts(desired, observed) ? [] : desired.members
-  return (judged?.members ?? startableMembers(desired, observed, rolled, now)).map(({ name }) => name)
+  const decision = decideStart(desired, observed, now)
+  if (decision?.kind === 'blocked') return []
+  const restarted = blocksRestarts(desired, observed) ? [] : desired.members
+  return (decision?.members ?? startableMembers(desired, observed, restarted, now)).map(({ name }) => name)
 }
 
 /**
@@ -253,10 +256,11 @@ export const startedByDeploy = (desired: Desired, observed: Observed, now: Date)
  */
 const decideStart = (desired: Desired, observed: Observed, now: Date): StartDecision | undefined => {
   if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed)) return undefined
-  const standing = findSurvivors(desired, observed)
-  return standing === undefined
-    ? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
-    : decideStartWithoutQuorum(desired, observed, standing, now)
+  const survivors = findSurvivors(desired, observed)
+  return survivors === undefined
+    ? (decideStartBeforeReplacement(desired, observed, now) ??
+        decideStartWithoutRestart(desired, observed, now))
+    : decideStartWithoutQuorum(desired, observed, survivors, now)
 }
 
 /**
@@ -290,13 +294,13 @@ export const quorumShortfall = (
   observed: Observed,
   now: Date,
 ): QuorumShortfall | undefined => {
-  const standing = findSurvivors(desired, observed)
-  if (standing === undefined) return undefined
-  const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host))
-  return { quorum: standing.quorum, waiting: waiting.length }
+  const survivors = findSurvivors(desired, observed)
+  if (survivors === undefined) return undefined
+  const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !hasNoProcess(host))
+  return { quorum: survivors.quorum, waiting: waiting.length }
 }
 
-interface Holder {
+interface VoterWithData {
   readonly member: Member
   readonly host: HostObserved
 }
@@ -307,7 +311,7 @@ const usableVoters = (
   observed: Observed,
   { holders }: Survivors,
   now: Date,
-): readonly Holder[] =>
+): readonly VoterWithData[] =>
   stayingAndLeavingMembers(desired)
     .map((member) => ({ member, host: hostOf(observed, member) }))
     .filter(({ member, host }) => {
@@ -327,20 +331,20 @@ const usableVoters = (
 const decideStartWithoutQuorum = (
   desired: Desired,
   observed: Observed,
-  standing: Survivors,
+  survivors: Survivors,
   now: Date,
 ): StartDecision | undefined => {
-  const isAnyStopped = standing.holders.some(({ member }) =>
+  const isAnyStopped = survivors.holders.some(({ member }) =>
     observed.hosts.some((host) => host.member === member && hasNoProcess(host)),
   )
-  if (!hasDataForQuorum(standing) || !isAnyStopped) return undefined
-  const { clusterId, quorum } = standing
+  if (!hasDataForQuorum(survivors) || !isAnyStopped) return undefined
+  const { clusterId, quorum } = survivors
   const unsafe = [
-    ...unsafeStartFindings(standing, observed),
-    ...unlistedVoterFindings(desired, observed, standing),
+    ...unsafeStartFindings(survivors, observed),
+    ...unlistedVoterFindings(desired, observed, survivors),
   ]
   if (unsafe.length > 0) return { kind: 'blocked', plan: blocked(NOT_STARTED, { findings: unsafe }) }
-  const holders = usableVoters(desired, observed, standing, now)
+  const holders = usableVoters(desired, observed, survivors, now)
   const waiting = holders.filter(({ host }) => !hasNoProcess(host))
   const stopped = holders
     .filter(({ host }) => hasNoProcess(host))
@@ -370,7 +374,7 @@ const decideStartBeforeReplacement = (
   const { cluster, hosts } = observed
   const change = cluster && membershipChange(desired, observed)
   if (change === undefined || change.findings.length > 0) return undefined
-  // A member that starts could not connect to these: they get other certificates first.
+  // A starting member could not connect to members whose certificates are rejected. Those are renewed first.
   if (hosts.some((host) => !hasNoProcess(host) && isCutOff(host, hosts, now))) return undefined
   const { staying, joining, leaving } = change
   const isReplaced =
@@ -387,11 +391,11 @@ const blocksRestarts = (desired: Desired, observed: Observed): boolean =>
   restartFindings(desired, observed).length > 0
 
 /**
- * Chooses the members of a running cluster that no rolling restart would start; undefined if there are none.
- * Those are other tools' stopped members, and all while a full database blocks restarts: its defragmentation
- * needs them. Otherwise one that has failed is left to the rolling restart, because it may need other files.
+ * Chooses the stopped members of a running cluster that no rolling restart would start. These are adopted
+ * members, or all members while a full database blocks restarts, because defragmentation needs them. In other
+ * cases, a failed member is left to the rolling restart, because it may need new files.
  */
-const decideStartWithoutRoll = (
+const decideStartWithoutRestart = (
   desired: Desired,
   observed: Observed,
   now: Date,
@@ -407,7 +411,7 @@ const decideStartWithoutRoll = (
       (isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
       isVoter &&
       hasNoProcess(host) &&
-      unprovenMemberFindings(observed, [member]).length === 0
+      unverifiedMemberFindings(observed, [member]).length === 0
     )
   })
   if (stopped.length === 0) return undefined
@@ -418,8 +422,8 @@ const decideStartWithoutRoll = (
 }
 
 /**
- * Returns those of `members` that are stopped and can be started into the running cluster. A full database is
- * no obstacle, because a start stops nothing and writes no key. Under another alarm, their data may be wrong.
+ * Returns the stopped `members` that can be started into the running cluster. A NOSPACE alarm is no obstacle,
+ * because a start stops nothing and writes no key. Under any other alarm, their data may be corrupt.
  */
 const startableMembers = (
   desired: Desired,

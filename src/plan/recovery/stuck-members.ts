@@ -22,10 +22,10 @@ export const withStuckMembers = (plan: Plan, desired: Desired, observed: Observe
     return { ...plan, findings: plan.findings.map((finding) => withFrozenCause(finding, desired, observed)) }
   if (desired.operation !== 'deploy' && desired.operation !== 'backup') return plan
   const handled = membersIn(plan.stages, 'roll', 'certificates', 'take-out', 'remove', 'disband')
-  const isLeft = ({ member }: HostObserved): boolean => !handled.includes(member)
-  const frozen = desired.operation === 'deploy' ? frozenHosts(observed).filter(isLeft) : []
+  const isUnhandled = ({ member }: HostObserved): boolean => !handled.includes(member)
+  const frozen = desired.operation === 'deploy' ? frozenHosts(observed).filter(isUnhandled) : []
   const deleted = observed.hosts
-    .filter(isLeft)
+    .filter(isUnhandled)
     .flatMap((host) => withSubject(aboutMembers(host.member), deletedDataFindings(desired, observed, host)))
   const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted]
   if (findings.length === 0) return plan

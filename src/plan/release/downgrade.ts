@@ -6,7 +6,7 @@
  */
 import { shell } from '../../advised-command.js'
 import { type Desired, desiredFor } from '../../cluster/desired.js'
-import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
+import { type ClusterObserved, hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
 import { compareMinors, minorOf } from '../../cluster/version.js'
 import { memberFlags } from '../../etcd/flags/flags.js'
 import { isTooNew } from '../../etcd/releases/downgrade-flags.js'
@@ -28,7 +28,7 @@ export const downgradeTarget = (cluster: ClusterObserved | undefined): string | 
  */
 export const withoutOurDowngrade = (observed: Observed): Observed => {
   const { hosts, cluster } = observed
-  if (cluster?.statuses === undefined || !hasDowngradeNote(hosts)) return observed
+  if (cluster?.statuses === undefined || !hasDowngradeMarker(hosts)) return observed
   const statuses = cluster.statuses.map(({ downgradeTo, ...status }) => status)
   return { ...observed, cluster: { ...cluster, statuses } }
 }

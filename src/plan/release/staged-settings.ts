@@ -5,7 +5,7 @@
  */
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { RolledChange, SettingsHistory } from '../../cluster/roll/history.js'
+import type { RolloutChange, SettingsHistory } from '../../cluster/roll/history.js'
 import { knownSettings, unitSettings } from '../../etcd/settings/settings.js'
 import type { ReadyPlan } from '../plan.js'
 import type { Restarted, Stage } from '../stage.js'
@@ -93,7 +93,7 @@ export const endsStagedSettings = (plan: Step, observed: Observed): boolean =>
   plan.rollout === undefined && stagesSettings(plan, observed)
 
 /** Returns what the journal records about the restart of a member. */
-export const rolledChanges = (plan: Step, observed: Observed, member: string): readonly RolledChange[] => {
+export const rolledChanges = (plan: Step, observed: Observed, member: string): readonly RolloutChange[] => {
   if (membersGetting(plan.stages, 'release').includes(member)) return ['version']
   if (!membersGetting(plan.stages, 'unit').includes(member)) return []
   return [stagesSettings(plan, observed) ? 'staged-settings' : 'settings']

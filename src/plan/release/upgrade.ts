@@ -1,5 +1,5 @@
 import type { Observed, UpgradeFacts, MemberRows } from '../../cluster/observed.js'
-import { toolPath } from '../../cluster/places.js'
+import { toolPath } from '../../cluster/paths.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
 import type { TargetState, Target } from '../../cluster/target.js'
 import { isDowngrade, minorOf, compareMinors, lowestVersion } from '../../cluster/version.js'

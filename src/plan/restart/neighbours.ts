@@ -1,10 +1,10 @@
-/** What else a reboot takes down: the other services of a host, and the members of other clusters. */
+/** Checks what else a reboot stops: the other services of a host, and the members of other clusters. */
 import { shell } from '../../advised-command.js'
 import { type Desired, layoutOf } from '../../cluster/desired.js'
 import { groupBy } from '../../cluster/group-by.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { STATE_DIR } from '../../cluster/places.js'
+import { STATE_DIR } from '../../cluster/paths.js'
 import type { BootFacts, RunningService } from '../../cluster/roll/restarts.js'
 import { type Message, ofMember } from '../../message.js'
 import { when } from '../findings.js'
@@ -49,7 +49,7 @@ export const neighbourFindings = (
   ]
 }
 
-/** Returns the file in which a person lists the services that need not come back from a reboot. */
+/** Returns the file in which an operator lists the services that need not run again after a reboot. */
 export const unwantedServicesFile = (serviceName: string): string =>
   `${STATE_DIR}/${serviceName}/reboot-without`
 
@@ -60,10 +60,10 @@ const isStartedByRun = ({ service }: HostObserved, unit: string): boolean =>
   [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit)
 
 /**
- * Reports the services of a host that a reboot would take down for good, so that the run would stop there.
- * Call it for a host whose `before-member` has run or is not set, because that may stop them.
+ * Reports the services that would not start again after a reboot, which would stop the run at that host. Call
+ * this only if `before-member` has run or is not set, because that hook may stop them.
  */
-export const strandedServiceFindings = (
+export const disabledServiceFindings = (
   { roll }: Desired,
   host: HostObserved,
   { services }: BootFacts,
@@ -80,8 +80,8 @@ export const strandedServiceFindings = (
 }
 
 /**
- * Reports the services that an earlier reboot has taken down, and that this run would not bring back. It does
- * try that for a recent turn, before it touches another host (`finish-turns`).
+ * Reports the services that are still down after an earlier reboot, and that this run would not start. After
+ * a recent reboot, the `finish-turns` stage tries to start them before the run changes another host.
  */
 export const downServiceFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   observed.hosts.flatMap((host) => {
@@ -98,26 +98,29 @@ export const downServiceFindings = (desired: Desired, observed: Observed): reado
     })
   })
 
-/** Returns what the plan says of the rest of a host that is rebooted. */
+/** Returns the plan's warnings and client effects for the other services of a host that is rebooted. */
 export const neighbourRemarks = (host: HostObserved, { services }: BootFacts) => {
   const { member, foreignEtcd } = host
   // The plan has a line of its own for the units that depend on etcd, and the run starts them.
   const others = services.filter(({ unit }) => !isStartedByRun(host, unit))
-  const say = (start: RunningService['start'], words: string): readonly Message[] => {
+  const describeServices = (start: RunningService['start'], label: string): readonly Message[] => {
     const units = others.flatMap((one) => (one.start === start ? one.unit : []))
-    return when(units.length > 0, ofMember(member, `${words}: ${listUnits(units)}`))
+    return when(units.length > 0, ofMember(member, `${label}: ${listUnits(units)}`))
   }
   const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) =>
     container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit),
   )
   return {
-    clientEffects: say('boot', 'these services stop with the host, and must run again before the next one'),
+    clientEffects: describeServices(
+      'boot',
+      'these services stop with the host, and must run again before the next one',
+    ),
     warnings: [
-      ...say(
+      ...describeServices(
         'manual',
         'these services do not start at boot, so the run stops unless after-member starts them',
       ),
-      ...say('transient', 'these services end with the reboot, and nothing starts them again'),
+      ...describeServices('transient', 'these services end with the reboot, and nothing starts them again'),
       ...when(
         etcds.length > 0,
         ofMember(

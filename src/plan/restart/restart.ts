@@ -31,12 +31,12 @@ import {
 } from '../stages/restart-turns.js'
 import { listUnits } from '../warnings/dependents.js'
 import { fullDatabases } from '../warnings/risks.js'
-import { comebackFindings } from './start-obstacles.js'
+import { startAgainFindings } from './start-obstacles.js'
 import {
   downServiceFindings,
   neighbourFindings,
   neighbourRemarks,
-  strandedServiceFindings,
+  disabledServiceFindings,
 } from './neighbours.js'
 
 /** Plans a restart of the members, or a reboot of their hosts, or refuses it. */
@@ -53,11 +53,11 @@ export const planRestart = (desired: Desired, observed: Observed, now: Date): Pl
   const names = turns.map(({ member }) => member)
   const stages = plannedRestartStages(desired, observed, names)
   if (membersIn(stages, 'thaw').length > 0) return planThaw(observed, stages)
-  // The stages before the first restart need all members.
+  // Frozen members can be restarted only if no stage precedes the restart: such stages need all members.
   const revived = stages[0]?.kind === 'restart' ? frozenMembersIn(turns) : []
   const canBeChecked = observed.cluster !== undefined || revived.length > 0
   const findings = [
-    ...unsettledFindings(desired, observed),
+    ...clusterStateFindings(desired, observed),
     ...(names.length > 0 && canBeChecked ? turnFindings(desired, observed, names, now) : []),
   ]
   if (!findings.every((finding) => isFixedByReviving(revived, finding)))
@@ -103,7 +103,7 @@ const absentServiceFindings = (desired: Desired, { hosts }: Observed): readonly 
       next: 'if its member is not set up yet, run deploy; otherwise check hosts and service-name',
     }))
 
-/** Raft snapshots are saved only for the sake of a restart. */
+/** Omits the `save-snapshots` stage if no member restarts, because only a restart needs raft snapshots. */
 const plannedRestartStages = (desired: Desired, observed: Observed, names: readonly string[]) => {
   const stages = stagesFor({ ...NO_WORK, desired, observed, skipsVerdict: false }).filter(
     ({ kind }) => kind !== 'save-snapshots' || names.length > 0,
@@ -111,8 +111,8 @@ const plannedRestartStages = (desired: Desired, observed: Observed, names: reado
   return stages.every(({ kind }) => kind === 'verify') ? [] : stages
 }
 
-/** Reports what fails the run even without a turn: the cluster is not whole, or a host is going down. */
-const unsettledFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
+/** Reports what fails the run even if no member restarts: a member is missing, or a host is shutting down. */
+const clusterStateFindings = (desired: Desired, observed: Observed): readonly Finding[] => [
   ...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
   ...alarmFindings(observed.cluster),
   ...downServiceFindings(desired, observed),
@@ -126,7 +126,7 @@ const unsettledFindings = (desired: Desired, observed: Observed): readonly Findi
   ),
 ]
 
-/** Reports what keeps these members from having their turns. */
+/** Reports what prevents the restart or reboot of the members in `names`. */
 const turnFindings = (
   desired: Desired,
   observed: Observed,
@@ -134,20 +134,21 @@ const turnFindings = (
   now: Date,
 ): readonly Finding[] => {
   const { members, roll, reboot, operation } = desired
-  const owed = raftSnapshotsNeeded(observed)
-  const obstacle = owed?.next.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
-  // A member that is down has its finding, and no process to compare its files with.
+  const neededSnapshots = raftSnapshotsNeeded(observed)
+  const obstacle =
+    neededSnapshots?.next.some((name) => names.includes(name)) && snapshotObstacle(desired, observed)
+  // A member that is down is reported elsewhere, and has no process to compare its files with.
   const running = observed.hosts.flatMap(({ member, process }) =>
     process && names.includes(member) ? member : [],
   )
   return [
     ...running.flatMap((name) =>
-      withSubject(aboutMembers(name), comebackFindings(desired, observed, name, now)),
+      withSubject(aboutMembers(name), startAgainFindings(desired, observed, name, now)),
     ),
     ...(reboot ? neighbourFindings(observed, names) : []),
     ...observed.hosts
       .filter(({ member }) => names.includes(member) && roll.beforeMember === '')
-      .flatMap((host) => strandedServiceFindings(desired, host, bootFactsOf(observed, host.member))),
+      .flatMap((host) => disabledServiceFindings(desired, host, bootFactsOf(observed, host.member))),
     ...linkFindings(
       desired,
       observed,
@@ -165,7 +166,7 @@ const turnFindings = (
           {
             ...obstacle,
             kind: 'raft-snapshots-needed' as const,
-            problem: `${obstacle.problem}; and ${owed?.reason}`,
+            problem: `${obstacle.problem}; and ${neededSnapshots?.reason}`,
           },
         ]
       : []),
@@ -177,29 +178,29 @@ const turnFindings = (
   ]
 }
 
-/** Returns the plan's sentences on members that are left alone, and on what else the turns bring about. */
+/** Returns the plan's notes, warnings and client effects about skipped members and side effects. */
 const restartRemarks = (desired: Desired, observed: Observed, turns: readonly RestartTurn[]) => {
   const { reboot, operation } = desired
   const hasTurn = (name: string): boolean => turns.some(({ member }) => member === name)
   const inTurn = observed.hosts.filter(({ member }) => hasTurn(member))
-  const spared = observed.hosts.flatMap(({ member }) =>
+  const skipped = observed.hosts.flatMap(({ member }) =>
     hasTurn(member) ? [] : bootFactsOf(observed, member),
   )
   const neighbours = reboot
     ? inTurn.map((host) => neighbourRemarks(host, bootFactsOf(observed, host.member)))
     : []
-  const owed = turns.length > 0 ? raftSnapshotsNeeded(observed) : undefined
-  const obstacle = owed && snapshotObstacle(desired, observed)
+  const neededSnapshots = turns.length > 0 ? raftSnapshotsNeeded(observed) : undefined
+  const obstacle = neededSnapshots && snapshotObstacle(desired, observed)
   const edited = turns.flatMap(({ member, edits }) => (edits ? describeEdits(member, edits) : []))
   return {
     clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
     notes: [
-      ...spared.flatMap((facts) => {
-        const [note, { member, need }] = [recentNote(facts), facts]
-        if (note?.hadEffect)
+      ...skipped.flatMap((facts) => {
+        const [marker, { member, need }] = [recentNote(facts), facts]
+        if (marker?.hadEffect)
           return ofMember(
             member,
-            `had its ${operation} ${formatAge(Math.max(0, note.ageMs))} ago, in a run that did not finish`,
+            `had its ${operation} ${formatAge(Math.max(0, marker.ageMs))} ago, in a run that did not finish`,
           )
         return need?.answer === 'no' ? ofMember(member, `needs no reboot: ${need.reason}`) : []
       }),
@@ -210,9 +211,9 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
       ...(reboot ? [] : edited),
     ],
     warnings: [
-      // Edits are what a restart is for, but whoever reboots may not know of them.
+      // A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
       ...(reboot ? edited : []),
-      ...cannotTell(desired, observed, turns).map(unknownNeedWarning),
+      ...hostsWithUnknownNeed(desired, observed, turns).map(unknownNeedWarning),
       ...observed.hosts
         .map(({ member }) => bootFactsOf(observed, member))
         .flatMap(({ member, stillDown }) =>
@@ -224,13 +225,17 @@ const restartRemarks = (desired: Desired, observed: Observed, turns: readonly Re
             : [],
         ),
       ...neighbours.flatMap(({ warnings }) => warnings),
-      ...(obstacle ? [describeSnapshotObstacle(owed, obstacle)] : []),
+      ...(obstacle ? [describeSnapshotObstacle(neededSnapshots, obstacle)] : []),
     ],
   }
 }
 
-/** Returns the facts of the hosts that get no turn because they cannot tell whether they need a reboot. */
-const cannotTell = ({ reboot, members }: Desired, observed: Observed, turns: readonly RestartTurn[]) =>
+/** Returns the facts of the hosts that are skipped because it is unknown whether they need a reboot. */
+const hostsWithUnknownNeed = (
+  { reboot, members }: Desired,
+  observed: Observed,
+  turns: readonly RestartTurn[],
+) =>
   members
     .filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
     .map(({ name }) => bootFactsOf(observed, name))
@@ -243,16 +248,17 @@ const summariseRestart = (
   stages: readonly Stage[],
 ): string => {
   const { operation, members, reboot } = desired
-  const named = clusterNamed(observed.cluster?.clusterId)
-  const unknown = cannotTell(desired, observed, turns).map(({ member }) => member)
-  const doubt = unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : ''
+  const clusterName = clusterNamed(observed.cluster?.clusterId)
+  const unknown = hostsWithUnknownNeed(desired, observed, turns).map(({ member }) => member)
+  const unknownClause =
+    unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : ''
   if (turns.length > 0) {
     const share = `${turns.length} of ${count(members.length, reboot ? 'host' : 'member')}`
-    return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${named}, one at a time${doubt}`
+    return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${clusterName}, one at a time${unknownClause}`
   }
   return stages.length === 0
-    ? `nothing to change: no host of ${named} needs a reboot${doubt}`
-    : `finish ${membersIn(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${named}: no member is left${doubt}`
+    ? `nothing to change: no host of ${clusterName} needs a reboot${unknownClause}`
+    : `finish ${membersIn(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${clusterName}: no member is left${unknownClause}`
 }
 
 const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }: Desired): QuorumPlan => {

@@ -1,4 +1,4 @@
-/** Finds what would keep a member from coming back. A restart changes no file, so no revert could help. */
+/** Reports what would keep a member from starting again. A restart changes no file, so it has no rollback. */
 import { shell } from '../../advised-command.js'
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { type Desired, desiredFor, layoutOf } from '../../cluster/desired.js'
@@ -6,8 +6,8 @@ import { groupBy } from '../../cluster/group-by.js'
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/places.js'
-import type { BootFacts, FleetingPath } from '../../cluster/roll/restarts.js'
+import { STATE_DIR, tlsFilePaths, toolPath, unitName } from '../../cluster/paths.js'
+import type { BootFacts, NonPersistentPath } from '../../cluster/roll/restarts.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
 import { isEnabledAtBoot } from '../../health/service-state.js'
 import { isTrustedBy } from '../../pki/trust.js'
@@ -21,7 +21,10 @@ import { bootFactsOf, pendingRelease } from '../stages/restart-turns.js'
 import { hostOf, peerCaOn } from '../state/hosts.js'
 
 /** Returns the paths without which a member does not start, apart from those that systemd knows. */
-export const pathsToStart = (desired: Desired, { member, adopted }: HostObserved): readonly string[] => {
+export const pathsNeededToStart = (
+  desired: Desired,
+  { member, adopted }: HostObserved,
+): readonly string[] => {
   const layout = adopted?.layout ?? layoutOf(desired, { name: member })
   const files = layout.adopted
     ? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
@@ -32,33 +35,33 @@ export const pathsToStart = (desired: Desired, { member, adopted }: HostObserved
   )
 }
 
-/** Reports everything on a member's host that stands in the way of its restart, or of the host's reboot. */
-export const comebackFindings = (
-  asked: Desired,
+/** Reports everything on a member's host that prevents its restart, or the host's reboot. */
+export const startAgainFindings = (
+  requested: Desired,
   observed: Observed,
   name: string,
   now: Date,
 ): readonly HostFinding[] => {
-  const member = asked.members.find((one) => one.name === name)!
+  const member = requested.members.find((one) => one.name === name)!
   const [desired, host, facts] = [
-    desiredFor(asked, member),
+    desiredFor(requested, member),
     hostOf(observed, member),
     bootFactsOf(observed, name),
   ]
   const planned: WorkOnHost = { desired, observed, host, works: new Set(['start']) }
   return [
     ...checkHost(planned),
-    ...noteFindings(planned),
+    ...stateDirectoryFindings(planned),
     ...missingPathFindings(desired, host, facts),
-    ...refusedEditFindings(asked, observed, member, facts),
-    ...programFindings(observed, host),
+    ...refusedEditFindings(requested, observed, member, facts),
+    ...binaryFindings(observed, host),
     ...unusableTlsFindings(host, observed.hosts, now),
-    ...(desired.reboot ? [...bootStartFindings(desired, host), ...fleetingFindings(facts)] : []),
+    ...(desired.reboot ? [...bootStartFindings(desired, host), ...notPersistentFindings(facts)] : []),
     ...(desired.reboot ? routeFindings(desired, member, facts) : []),
   ]
 }
 
-const noteFindings = ({ host, ...planned }: WorkOnHost): readonly HostFinding[] => [
+const stateDirectoryFindings = ({ host, ...planned }: WorkOnHost): readonly HostFinding[] => [
   ...privatePathsCheck.find({
     ...planned,
     host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
@@ -93,7 +96,7 @@ const missingPathFindings = (
 /**
  * Reports a binary that does not run, or whose release is neither the running one nor a later patch of it.
  */
-const programFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
+const binaryFindings = (observed: Observed, host: HostObserved): readonly HostFinding[] => {
   const change = pendingRelease(observed, host)
   if (change && (minorOf(change.from) !== minorOf(change.to) || isDowngrade([change.from], change.to))) {
     return [
@@ -112,7 +115,7 @@ const programFindings = (observed: Observed, host: HostObserved): readonly HostF
   })
 }
 
-/** Reports TLS files with which a member's new connections would fail. Its open ones hide that. */
+/** Reports TLS files with which a member's new connections would fail, although its open ones still work. */
 const unusableTlsFindings = (
   host: HostObserved,
   hosts: readonly HostObserved[],
@@ -149,10 +152,12 @@ const bootStartFindings = ({ layout }: Desired, { service }: HostObserved): read
     next: `run ${shell`systemctl enable ${layout.serviceName}`} there`,
   })
 
-const MOVE_IT = 'move that to a disk'
+const MOVE_TO_DISK = 'move that to a disk'
 
-const FLEETING_WORDS: Readonly<Record<FleetingPath['kind'], (place: string) => readonly [string, string]>> = {
-  memory: (place) => [`${place}, which is in memory`, MOVE_IT],
+const NOT_PERSISTENT_MESSAGES: Readonly<
+  Record<NonPersistentPath['kind'], (place: string) => readonly [string, string]>
+> = {
+  memory: (place) => [`${place}, which is in memory`, MOVE_TO_DISK],
   temporary: (place) => [`${place}, which a boot may empty`, 'move that to another directory'],
   unlisted: (place) => [
     `${place}, which neither /etc/fstab nor a unit mounts at boot`,
@@ -170,15 +175,15 @@ const FLEETING_WORDS: Readonly<Record<FleetingPath['kind'], (place: string) => r
   unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
 }
 
-/** Reports the paths that a reboot would lose, together if they share the cause. */
-const fleetingFindings = ({ fleeting }: BootFacts): readonly HostFinding[] =>
-  groupBy(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
-    const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place)
-    const paths = [...new Set(alike.map(({ path }) => path))].join(', ')
+/** Reports the paths that a reboot would lose, grouped by cause. */
+const notPersistentFindings = ({ fleeting }: BootFacts): readonly HostFinding[] =>
+  groupBy(fleeting, ({ kind, place }) => `${kind} ${place}`).map((group) => {
+    const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place)
+    const paths = [...new Set(group.map(({ path }) => path))].join(', ')
     return { kind: 'lost-at-boot' as const, problem: `needs ${paths} on ${where}`, next }
   })
 
-/** Reports a host whose reboot would end the run itself, or its way to all hosts. */
+/** Reports a host whose reboot would end the run: it runs etcd-deploy, or is the jump host. */
 const routeFindings = (
   { ssh: { jumps } }: Desired,
   { ssh, address }: Member,
@@ -189,8 +194,8 @@ const routeFindings = (
     return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }]
   }
   const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port)
-  // A host that connects to its own address uses that as the source. The agent of a cloud's tunnel connects
-  // over loopback, and comes back by itself.
+  // A host that connects to its own address uses that as the source. Loopback without a jump host is the
+  // agent of a cloud provider's tunnel, which reconnects by itself.
   const isLoopback = route !== undefined && isLoopbackAddress(route.from)
   const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to
   return when(isNamed || isFromItself, {

@@ -1,4 +1,4 @@
-/** What a whole restore does to etcd's authentication. */
+/** Checks how restoring a whole cluster changes etcd's authentication. */
 import { type Access, type Accounts, commonNameOf } from '../../cluster/auth/access.js'
 import { type Bytes, listSample, NO_KEYS, sampleWithKey } from '../../cluster/keys/keys.js'
 import { isPlainUrl } from '../../cluster/member.js'
@@ -9,59 +9,63 @@ import { ABOUT_CLUSTER, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
 import type { RestoreSituation } from './old-cluster.js'
 
-const accountChanges = (noun: string, now: Accounts, then: Accounts): readonly string[] => {
-  if (now === undefined || then === undefined) return [`the ${noun} could not be compared`]
-  const clause = (fate: string, names: readonly Bytes[]): readonly string[] =>
-    when(names.length > 0, `${noun} that ${fate}: ${listSample(names.reduce(sampleWithKey, NO_KEYS))}`)
-  const [before, after] = [[...now.keys()], [...then.keys()]]
+const accountChanges = (noun: string, current: Accounts, restored: Accounts): readonly string[] => {
+  if (current === undefined || restored === undefined) return [`the ${noun} could not be compared`]
+  const clause = (verb: string, names: readonly Bytes[]): readonly string[] =>
+    when(names.length > 0, `${noun} that ${verb}: ${listSample(names.reduce(sampleWithKey, NO_KEYS))}`)
+  const [before, after] = [[...current.keys()], [...restored.keys()]]
   return [
     ...clause(
       'come back',
-      after.filter((name) => !now.has(name)),
+      after.filter((name) => !current.has(name)),
     ),
     ...clause(
       'go',
-      before.filter((name) => !then.has(name)),
+      before.filter((name) => !restored.has(name)),
     ),
     ...clause(
       'change',
-      before.filter((name) => then.has(name) && then.get(name) !== now.get(name)),
+      before.filter((name) => restored.has(name) && restored.get(name) !== current.get(name)),
     ),
   ]
 }
 
-const SWITCHED_OFF =
+const AUTH_DISABLED =
   'the restore disables authentication, because it is off in the snapshot: every certificate of the CA can then read and write all keys; ' +
   'restore a later snapshot, or deploy with authentication set to true at once'
 
-const STAYS_ON = 'authentication is on in the snapshot: users, passwords and roles will be those of that time'
+const AUTH_ENABLED =
+  'authentication is on in the snapshot: users, passwords and roles will be those of that time'
 
 /**
  * Returns warnings on how a restore changes etcd's authentication, users and roles. `old` has the
  * authentication of each old database that could be read.
  */
 export const accessWarnings = (old: readonly Access[], snapshot: Access): readonly string[] => {
-  const now = old.find(({ isOn }) => isOn) ?? old[0]
+  const current = old.find(({ isOn }) => isOn) ?? old[0]
   const names = listSample([...(snapshot.users?.keys() ?? [])].reduce(sampleWithKey, NO_KEYS))
   const users = when(
     names !== '',
     `the snapshot brings these users, with their passwords and permissions of that time: ${names}`,
   )
-  if (!snapshot.isOn && !now?.isOn) return users
-  const changes = now && [
-    ...accountChanges('users', now.users, snapshot.users),
-    ...accountChanges('roles', now.roles, snapshot.roles),
+  if (!snapshot.isOn && !current?.isOn) return users
+  const changes = current && [
+    ...accountChanges('users', current.users, snapshot.users),
+    ...accountChanges('roles', current.roles, snapshot.roles),
   ]
   return [
-    snapshot.isOn ? STAYS_ON : SWITCHED_OFF,
-    ...when(now?.isOn === false, 'the restore enables authentication: clients without a user are locked out'),
+    snapshot.isOn ? AUTH_ENABLED : AUTH_DISABLED,
+    ...when(
+      current?.isOn === false,
+      'the restore enables authentication: clients without a user are locked out',
+    ),
     ...(changes?.length ? [changes.join('; ')] : []),
     ...users,
   ]
 }
 
 /** Checks whether the members' certificates could name one of the snapshot's users. */
-const mayKnowCertificate = ({ desired, observed }: RestoreSituation, users: Accounts): boolean =>
+const mayAcceptMemberCertificates = ({ desired, observed }: RestoreSituation, users: Accounts): boolean =>
   desired.members.some((member) => {
     const host = hostOf(observed, member)
     if (isPlainUrl(member.clientUrl) || (host.adopted && ignoresCertificateNames(host))) return false
@@ -75,8 +79,8 @@ const mayKnowCertificate = ({ desired, observed }: RestoreSituation, users: Acco
   })
 
 /**
- * Reports a snapshot whose authentication would refuse the action, so that the restore could not check its
- * result. `refusal` is what a temporary etcd with the snapshot has said to `etcd-user`.
+ * Reports a snapshot whose authentication would lock out etcd-deploy, so that the restore could not verify
+ * its result. `refusal` is the response to `etcd-user` from a temporary etcd that runs on the snapshot.
  */
 export const lockedOutFindings = (
   situation: RestoreSituation,
@@ -85,7 +89,8 @@ export const lockedOutFindings = (
 ): readonly Finding[] => {
   const { etcdUser } = situation.desired
   const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted)
-  const isRefused = etcdUser === undefined ? !mayKnowCertificate(situation, users) : refusal !== undefined
+  const isRefused =
+    etcdUser === undefined ? !mayAcceptMemberCertificates(situation, users) : refusal !== undefined
   const why = refusal
     ? `rejects the user ${etcdUser}: ${refusal.said}`
     : 'has no user for the certificates of the members'

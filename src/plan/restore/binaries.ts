@@ -9,14 +9,15 @@ import { hostOf } from '../state/hosts.js'
  * the snapshot is from a later minor release, as after a downgrade. From 3.6 on, etcd refuses such data
  * (server/storage/schema/schema.go, Validate), so a release of that minor is sent to the host.
  */
-export const programsToOpen = (
+export const chooseBinariesForSnapshot = (
   { release }: Pick<Desired, 'release'>,
   observed: Observed,
   member: string,
   snapshot: { readonly minor: string; readonly release: string },
 ): 'installed' | { readonly machine: string; readonly version: string } => {
-  const runs = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? ''
-  const isRefused = compareMinors(runs, '3.6.0') >= 0 && compareMinors(`${snapshot.minor}.0`, runs) > 0
+  const runningVersion = observed.cluster?.statuses?.find((status) => status.member === member)?.version ?? ''
+  const isRefused =
+    compareMinors(runningVersion, '3.6.0') >= 0 && compareMinors(`${snapshot.minor}.0`, runningVersion) > 0
   const version = [release.version, snapshot.release, BEST_PATCH[snapshot.minor] ?? ''].find(
     (candidate) => minorOf(candidate) === snapshot.minor,
   )

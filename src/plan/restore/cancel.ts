@@ -1,6 +1,6 @@
 /*
- * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
- * otherwise the hosts would hold two clusters.
+ * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it.
+ * Otherwise the hosts would hold two clusters.
  */
 import { FINISH_COMMITTED_RESTORE, RESTORE_PAGE } from '../../cluster/data/restore-record.js'
 import type { Desired, Layout } from '../../cluster/desired.js'
@@ -25,8 +25,8 @@ import { hostOf } from '../state/hosts.js'
 import { recordedMembersWithHosts } from './old-cluster.js'
 
 /**
- * Plans the cancel of an unfinished restore as the first step of a deploy. The plan is blocked without
- * `cancel-restore`, or if cancelling is unsafe; undefined if no host has such a restore.
+ * Plans the cancellation of an unfinished restore as the first step of a deploy. The plan is refused without
+ * `cancel-restore`, or if cancelling is unsafe. Returns undefined if no host has such a restore.
  */
 export const planUnfinishedRestore = (desired: Desired, observed: Observed): Plan | undefined => {
   const items = cancel.plan({ ...NO_WORK, desired, observed, skipsVerdict: true })
@@ -89,23 +89,24 @@ const cancelRestoreFindingsOn = (host: HostObserved, hosts: readonly HostObserve
       },
     ]
   }
-  // Without its record, nothing would give the old data its name again once the disk is back.
+  // Cancelling deletes the record. Old data on an unmounted disk would then never get its name back.
   return (host.unmounted ?? []).map((point) => ({ ...unmountedDataDisk(point, 'the old data'), about }))
 }
 
 /**
- * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A blank
- * listed host has lost any commit with its data. Reports none if a majority is listed and one listed host has
- * its old data in place: all hosts set that aside before a commit, and a minority cannot be restored alone.
+ * Reports members of an unfinished restore that may have committed it on hosts outside `hosts`. A listed host
+ * that is blank has lost any commit with its data. Reports none if a majority is listed and a listed host has
+ * its old data in place: all hosts move that data aside before a commit, and a minority cannot be restored
+ * alone.
  */
 const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): readonly Finding[] => {
   const records = unfinishedRestoresOn(observed.hosts)
   const recorded = Object.assign({}, ...records.map((one) => one.members)) as Record<string, string>
   const members = recordedMembersWithHosts({ desired, observed }, recorded)
-  const seen = members.flatMap(({ host }) => host ?? [])
+  const listedHosts = members.flatMap(({ host }) => host ?? [])
   const hasOldData = ({ dataOf }: HostObserved): boolean =>
     records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId)
-  if (new Set(seen).size >= quorumOf(members.length) && seen.some(hasOldData)) return []
+  if (new Set(listedHosts).size >= quorumOf(members.length) && listedHosts.some(hasOldData)) return []
   return members
     .filter(({ host }) => host === undefined)
     .map(({ name, peerUrl }) => ({
@@ -119,19 +120,19 @@ const unlistedRestoreHostFindings = (desired: Desired, observed: Observed): read
 }
 
 /**
- * Returns the layout that an unfinished restore has used, which may differ from the inputs: this host's if it
- * has a unit, else that of the first host with one. Undefined if none has a unit.
+ * Returns the layout that an unfinished restore used, which may differ from the inputs. It is read from this
+ * host's unit, or else from the first host that has a unit.
  */
 export const layoutOfRestore = (
   desired: Desired,
   observed: Observed,
   host: HostObserved,
 ): Layout | undefined => {
-  const model = [host, ...observed.hosts].find(({ service }) => service.unit)
-  if (model === undefined) return undefined
-  if (model.adopted) return model.adopted.layout
-  const { serviceUser } = inputsFromUnit(model.service.unit?.text ?? '')
-  return { ...layoutInUnit(desired, model), serviceUser }
+  const hostWithUnit = [host, ...observed.hosts].find(({ service }) => service.unit)
+  if (hostWithUnit === undefined) return undefined
+  if (hostWithUnit.adopted) return hostWithUnit.adopted.layout
+  const { serviceUser } = inputsFromUnit(hostWithUnit.service.unit?.text ?? '')
+  return { ...layoutInUnit(desired, hostWithUnit), serviceUser }
 }
 
 const cancelPreflightFindings = (desired: Desired, observed: Observed, name: string): readonly Finding[] => {

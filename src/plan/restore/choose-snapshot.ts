@@ -11,15 +11,16 @@ import { Failure } from '../../failure.js'
 import { count } from '../../text.js'
 import { formatAge } from '../../time/format.js'
 
-const NAME =
+const SNAPSHOT_NAME =
   /^etcd-([0-9a-f]{1,16})-(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-rev(\d{1,20})\.db(?:\.age|\.gz){0,3}$/
 
 /**
  * Returns the cluster ID, time and revision in the name that `backup` gave a snapshot. They are empty for any
  * other name.
  */
-export const factsInName = (name: string): Pick<StoredSnapshot, 'clusterId' | 'time' | 'revision'> => {
-  const [, clusterId = '', year, month, dayAndHour, minute, second, revision = ''] = NAME.exec(name) ?? []
+export const parseSnapshotName = (name: string): Pick<StoredSnapshot, 'clusterId' | 'time' | 'revision'> => {
+  const [, clusterId = '', year, month, dayAndHour, minute, second, revision = ''] =
+    SNAPSHOT_NAME.exec(name) ?? []
   const time = `${year}-${month}-${dayAndHour}:${minute}:${second}`
   return clusterId === '' || Number.isNaN(Date.parse(time))
     ? { clusterId: '', time: '', revision: '' }
@@ -32,7 +33,7 @@ export const storedSnapshot = (
   { recordedSize, ...file }: SnapshotListed,
 ): StoredSnapshot => ({
   ...file,
-  ...factsInName(file.name),
+  ...parseSnapshotName(file.name),
   member,
   path: `${dir}/${file.name}`,
   complete: hasDigestBySize(file.size) && file.size === recordedSize,
@@ -56,11 +57,11 @@ const describeClusters = (snapshots: readonly StoredSnapshot[]): readonly string
     return `cluster ${id} has ${count(own.length, 'snapshot')} since ${own.at(-1)!.time}, the newest is ${own[0]!.name}`
   })
 
-export interface SnapshotWanted {
+export interface SnapshotSelector {
   readonly from: Exclude<RestoreFrom, { kind: 'file' | 'path' }>
-  /** The cluster whose snapshots `latest` and a time mean; empty if neither inputs nor hosts name one. */
+  /** The cluster that `latest` and a time select from. Empty if neither the inputs nor the hosts name one. */
   readonly clusterId: string
-  /** The cluster that was destroyed on the hosts. It is meant if it has snapshots and no other is named. */
+  /** The cluster that was destroyed on the hosts. Used if it has snapshots and `clusterId` is empty. */
   readonly destroyedId?: string | undefined
   readonly dir: string
 }
@@ -72,15 +73,15 @@ export interface SnapshotWanted {
  */
 export const chooseSnapshot = (
   files: readonly StoredSnapshot[],
-  { from, clusterId: named, destroyedId, dir }: SnapshotWanted,
+  { from, clusterId: named, destroyedId, dir }: SnapshotSelector,
 ): StoredSnapshot => {
   const snapshots = ownSnapshotsNewestFirst(files)
   const clusterId = named || (snapshots.find((one) => one.clusterId === destroyedId)?.clusterId ?? '')
-  const usual =
+  const defaultAdvice =
     snapshots.length === 0
       ? 'check snapshot-dir, or set restore-from to a file on this machine, or to old data that the snapshots operation lists'
       : 'set restore-from to one of the names that the snapshots operation lists'
-  const refuse = (why: string, next = usual): never => {
+  const refuse = (why: string, next = defaultAdvice): never => {
     throw new Failure({ what: 'cannot choose a snapshot', why, next, each: describeClusters(snapshots) })
   }
   if (from.kind === 'name') {
@@ -94,12 +95,12 @@ export const chooseSnapshot = (
     const found = copies.find(({ complete }) => complete) ?? copies[0]
     return found ?? refuse(`${from.name} is neither a file on this machine nor in ${dir} on any host`)
   }
-  const own = snapshots.filter((snapshot) => clusterId === '' || snapshot.clusterId === clusterId)
-  if (own.some((snapshot) => snapshot.clusterId !== own[0]!.clusterId))
+  const candidates = snapshots.filter((snapshot) => clusterId === '' || snapshot.clusterId === clusterId)
+  if (candidates.some((snapshot) => snapshot.clusterId !== candidates[0]!.clusterId))
     refuse('the hosts have snapshots of several clusters')
   const limit = from.kind === 'time' ? ` from ${from.time} or earlier` : ''
   return (
-    own.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
+    candidates.find(({ time }) => from.kind === 'latest' || time <= from.time) ??
     refuse(`no host has a snapshot${clusterId && ` of cluster ${clusterId}`}${limit} in ${dir}`)
   )
 }
@@ -131,11 +132,11 @@ export const refuseSnapshotOfNeighbour = (
   inSnapshot: readonly string[],
   own: OwnPeers,
 ): void => {
-  const beside = neighbourPeerUrl(inSnapshot, own)
-  if (beside === undefined) return
+  const neighbourUrl = neighbourPeerUrl(inSnapshot, own)
+  if (neighbourUrl === undefined) return
   throw new Failure({
     what: 'cannot choose a snapshot',
-    why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${beside}`,
+    why: `${name} is of cluster ${clusterId}, which is another one on these hosts: its member was at ${neighbourUrl}`,
     next: 'check service-name, peer-port and snapshot-dir; to restore that snapshot here anyway, set restore-from to its name',
   })
 }
@@ -159,9 +160,9 @@ export const newestSnapshotsOfLaterClusters = (
 }
 
 /**
- * Throws Failure, unless the snapshot is of a cluster that ran beside the destroyed one on the same hosts.
- * Call it for a snapshot that is newer than the destroyed cluster's: it may be of a successor, so the user
- * must choose.
+ * Call this for a snapshot that is newer than the destroyed cluster's. Such a snapshot may belong to a
+ * successor, so this throws Failure to let the user choose. Returns if the snapshot belongs to a cluster that
+ * ran on the same hosts at the same time.
  */
 export const refuseSnapshotOfSuccessor = (
   { name, clusterId }: Pick<StoredSnapshot, 'name' | 'clusterId'>,
@@ -198,10 +199,7 @@ export const requireRecentSnapshot = (
   })
 }
 
-/**
- * Returns the newest complete snapshot of a cluster, or of any if `clusterId` is empty. One whose name is
- * from the future does not count.
- */
+/** An empty `clusterId` matches any cluster. Snapshots whose names have a future time are ignored. */
 export const newestCompleteSnapshot = (
   files: readonly StoredSnapshot[],
   clusterId: string,

@@ -1,5 +1,5 @@
-/** What the clients of a cluster notice of a whole restore, and what to do for them. */
-import type { RestoreAsked } from '../../cluster/data/snapshots.js'
+/** Describes how restoring a whole cluster affects its clients, and what the user must do for them. */
+import type { RestoreRequest } from '../../cluster/data/snapshots.js'
 import type { Clients } from '../../cluster/keys/clients.js'
 import { listSample } from '../../cluster/keys/keys.js'
 import { count } from '../../text.js'
@@ -8,7 +8,7 @@ import { when } from '../findings.js'
 const listLeasedPrefixes = ({ leased }: Clients): string =>
   leased.map(({ prefix, keys }) => `${prefix} (${count(keys, 'key')})`).join(', ')
 
-const leaseEffect = (clients: Clients, leases: RestoreAsked['leases']): string =>
+const leaseEffect = (clients: Clients, leases: RestoreRequest['leases']): string =>
   leases === 'revoke'
     ? `all leases are revoked, which deletes their keys, so clients must take locks and register again: ${listLeasedPrefixes(clients)}`
     : `keys with a lease come back, so locks and leader keys belong to their holders of that time until the lease runs out: ${listLeasedPrefixes(clients)}`
@@ -18,8 +18,8 @@ const MAX_SHOWN_SCOPES = 10
 /**
  * Returns what a restore does to Patroni, with advice on keeping the primary. A pause protects the primary,
  * but ends when the restore replaces the key `config`. Without a leader key all nodes race, and a replica
- * holds back only if it remembers and reaches the primary (patroni/ha.py, is_healthiest_node). Unless etcd
- * serves (`isServing`), Patroni cannot be paused, and its nodes must compare their logs.
+ * holds back only if it remembers and reaches the primary (patroni/ha.py, is_healthiest_node). If etcd is not
+ * serving, Patroni cannot be paused, and its nodes must compare their logs.
  */
 const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
   const scopes = listSample({ count: patroni.length, names: patroni.slice(0, MAX_SHOWN_SCOPES) })
@@ -32,7 +32,7 @@ const patroniEffect = ({ patroni }: Clients, isServing: boolean): string => {
 
 export const clientEffects = (
   clients: Clients,
-  { leases }: Pick<RestoreAsked, 'leases'>,
+  { leases }: Pick<RestoreRequest, 'leases'>,
   isServing: boolean,
 ): readonly string[] => {
   const { leased, patroni, hasKubernetes, hasApisix, hasOthers, unread } = clients
@@ -44,7 +44,7 @@ export const clientEffects = (
       hasKubernetes,
       'Kubernetes needs the encryption keys of that time, a restart of its controllers, and a check of its nodes: see docs/restore.md#kubernetes',
     ),
-    // It does so when its watch is compacted (apisix/core/config_etcd.lua).
+    // APISIX reloads when its watch is compacted (apisix/core/config_etcd.lua).
     ...when(
       hasApisix,
       'APISIX reads its configuration again by itself, and then serves the routes, consumers and certificates of that time',
@@ -58,7 +58,7 @@ export const clientEffects = (
 
 export const leaseWarnings = (
   clients: Clients,
-  { leases }: Pick<RestoreAsked, 'leases'>,
+  { leases }: Pick<RestoreRequest, 'leases'>,
 ): readonly string[] => [
   ...when(
     clients.unread !== undefined,

@@ -5,17 +5,17 @@ import { type Desired, desiredFor, stayingAndLeavingMembers, layoutOf } from '..
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import { folderOf, walFolder } from '../../cluster/places.js'
+import { parentOf, walDirFlag } from '../../cluster/paths.js'
 import { inMebibytes, spaceForScratch } from '../../cluster/sizes.js'
 import { lowestVersion } from '../../cluster/version.js'
 import { QUOTA_FLAG, quotaFor } from '../../etcd/settings/quota.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
-import { directoriesIn } from '../../etcd/unit/found-start.js'
-import { hasAddressesOf, inputsFromUnit, settingsIn } from '../../etcd/unit/read-unit.js'
+import { directoryInputs } from '../../etcd/unit/found-start.js'
+import { hasAddressesOf, inputsFromUnit, settingsFromUnit } from '../../etcd/unit/read-unit.js'
 import { readCertificate } from '../../pki/certificate.js'
 import { rootInOpenDataFindings } from '../adopted/remarks.js'
 import { newMemberFindings, reachabilityFindings } from '../bootstrap/bootstrap.js'
-import { dormantEvidence, evidenceOf, hasRetiredUnit } from '../bootstrap/evidence.js'
+import { stoppedEtcdEvidence, classifyHost, hasRetiredUnit } from '../bootstrap/evidence.js'
 import { checkHost } from '../checks/checks.js'
 import { settingsCheck } from '../checks/environment.js'
 import { oldDataAdvice } from '../checks/old-data-advice.js'
@@ -33,14 +33,14 @@ import { restoreRecordOn, type RestoreSituation } from './old-cluster.js'
 export interface RestoredHost extends FirstStartHost {
   /** The text of the unit that it starts with. */
   readonly unit: string
-  /** Its CA file is not `ca-cert`, so its TLS files stay as they are. */
+  /** True if the host's CA file differs from `ca-cert`, so its TLS files are not changed. */
   readonly hasOtherCa: boolean
   /** The quota of its database in bytes. */
   readonly quota: number
 }
 
 /** Returns the value that a flag has at a member's next start. */
-export const settingOn = (host: HostObserved, flag: string): string | undefined =>
+export const nextStartValue = (host: HostObserved, flag: string): string | undefined =>
   unitSettings(host)?.get(flag).value
 
 /**
@@ -49,12 +49,13 @@ export const settingOn = (host: HostObserved, flag: string): string | undefined 
  */
 const hasOnlyStaleUnit = ({ layout }: Desired, host: HostObserved): boolean =>
   hasRetiredUnit(host) &&
-  (settingOn(host, 'data-dir') !== layout.dataDir || (settingOn(host, 'wal-dir') ?? '') !== walFolder(layout))
+  (nextStartValue(host, 'data-dir') !== layout.dataDir ||
+    (nextStartValue(host, 'wal-dir') ?? '') !== walDirFlag(layout))
 
 /**
- * Returns the unit and quota with which a restored member starts, and what its host lacks. A restore often
- * has few inputs, so it changes no CA and no file of another tool. Our unit is kept unless it is a removed
- * member's with other directories, name, address or a port changes, or `etcd-args` is set.
+ * Returns the unit and quota with which a restored member starts, and the files that its host lacks. A
+ * restore often has few inputs, so it changes no CA and no file of another tool. An etcd-deploy unit is
+ * rewritten only if it is stale, if the name, address or a port changes, or if `etcd-args` is set.
  */
 export const planRestoredHost = (
   { desired, observed }: RestoreSituation,
@@ -62,31 +63,31 @@ export const planRestoredHost = (
   now: Date,
 ): RestoredHost => {
   const host = hostOf(observed, member)
-  const present = host.service.unit?.text ?? ''
-  const kept = { member, host, unit: present, quota: quotaFor(settingOn(host, QUOTA_FLAG)) }
+  const currentUnit = host.service.unit?.text ?? ''
+  const kept = { member, host, unit: currentUnit, quota: quotaFor(nextStartValue(host, QUOTA_FLAG)) }
   if (layoutOf(desired, member).adopted) return { ...kept, differences: [], hasOtherCa: false }
   const keepsAddress =
-    settingOn(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(present, member)
+    nextStartValue(host, 'advertise-client-urls') === member.clientUrl && hasAddressesOf(currentUnit, member)
   const keepsUnit =
     !hasOnlyStaleUnit(desired, host) &&
     desired.etcd.args.length === 0 &&
-    settingOn(host, 'name') === member.name &&
+    nextStartValue(host, 'name') === member.name &&
     keepsAddress &&
-    settingOn(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true
+    nextStartValue(host, 'listen-peer-urls')?.endsWith(`:${desired.etcd.peerPort}`) === true
   const unit = keepsUnit
-    ? present
+    ? currentUnit
     : unitForExistingMember(desired, member, { ...host, hasMemberData: true }, undefined)
-  const all = differencesOf(
+  const allDifferences = differencesOf(
     desired,
     member,
     { ...host, process: undefined },
     { phase: 'starting', unit, now },
   )
   const hasOtherCa =
-    present !== '' && host.files.ca !== undefined && all.some(({ aspect }) => aspect === 'ca')
+    currentUnit !== '' && host.files.ca !== undefined && allDifferences.some(({ aspect }) => aspect === 'ca')
   const canRenew = !hasOtherCa && desired.certificates.caPem !== ''
-  const hadAddress = present === '' && hasAddressesOf(host.destroyed?.unitText ?? '', member)
-  const keepsPair =
+  const hadAddress = currentUnit === '' && hasAddressesOf(host.destroyed?.unitText ?? '', member)
+  const keepsTlsFiles =
     !canRenew &&
     (keepsAddress || hadAddress) &&
     !hasExpiredCertificate(host, now) &&
@@ -95,10 +96,10 @@ export const planRestoredHost = (
     ...kept,
     ...(!keepsUnit && {
       unit,
-      quota: settingsIn(unit).quota,
+      quota: settingsFromUnit(unit).quota,
     }),
     hasOtherCa,
-    differences: all.filter(({ aspect }) => !(keepsPair && TLS_ASPECTS.includes(aspect))),
+    differences: allDifferences.filter(({ aspect }) => !(keepsTlsFiles && TLS_ASPECTS.includes(aspect))),
   }
 }
 
@@ -136,8 +137,8 @@ export const certificateFindings = (
 }
 
 /**
- * Reports members that a restore cannot work on: something else runs them, or the inputs would change another
- * tool's layout. This check needs only the first observation.
+ * Reports members that a restore cannot change: they run in a container, or the inputs would change an
+ * adopted layout. This check needs only the first observation.
  */
 export const unchangeableFindings = ({
   desired,
@@ -168,7 +169,7 @@ export const unchangeableFindings = ({
 export const ownershipFindings = ({ desired, observed }: RestoreSituation): readonly Finding[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hostOf(observed, member)
-    // A host that leaves starts nothing, and only its data is set aside.
+    // A leaving host starts nothing. Only its data is moved aside.
     if (!desired.members.includes(member) && !host.hasMemberData) return []
     return withSubject(
       aboutMembers(member.name),
@@ -176,10 +177,7 @@ export const ownershipFindings = ({ desired, observed }: RestoreSituation): read
     )
   })
 
-/**
- * Reports settings with which a restored member must not start, by the same check as a deploy, if it keeps
- * its present unit.
- */
+/** If a restored member keeps its unit, applies deploy's check for unsafe settings to that unit. */
 export const keptUnitFindings = (
   { desired, observed }: RestoreSituation,
   { member, host, unit }: RestoredHost,
@@ -195,7 +193,7 @@ export const restoreHostFindings = (
   now: Date,
 ): readonly Finding[] => {
   const { desired, observed } = situation
-  const ofMember = (member: Member): readonly HostFinding[] => [
+  const checkStayingMember = (member: Member): readonly HostFinding[] => [
     ...(layoutOf(desired, member).adopted
       ? adoptedRestoreFindings(situation, member, now)
       : ownLayoutRestoreFindings(situation, member, now)),
@@ -210,28 +208,28 @@ export const restoreHostFindings = (
   return [
     ...stayingAndLeavingMembers(desired).flatMap((member) =>
       withSubject(aboutMembers(member.name), [
-        ...restoreFolderFindings(situation, member),
-        ...(desired.members.includes(member) ? ofMember(member) : []),
+        ...restoreDirectoryFindings(situation, member),
+        ...(desired.members.includes(member) ? checkStayingMember(member) : []),
       ]),
     ),
     ...reachabilityFindings(desired.members, observed),
   ]
 }
 
-const restoreFolderFindings = (
+const restoreDirectoryFindings = (
   { desired, observed, traces }: RestoreSituation,
   member: Member,
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
-  const { fixed = [], closed = [] } = traces.find((trace) => trace.member === member.name) ?? {}
+  const { unrenamable = [], unwritable = [] } = traces.find((trace) => trace.member === member.name) ?? {}
   const { serviceUser, adopted } = layout
   const settings = adopted ? undefined : unitSettings(host)
-  const found = settings && {
-    ...directoriesIn(settings),
-    walDir: settingOn(host, 'wal-dir') ?? '',
+  const inUnit = settings && {
+    ...directoryInputs(settings),
+    walDir: nextStartValue(host, 'wal-dir') ?? '',
     serviceUser: inputsFromUnit(host.service.unit?.text ?? '').serviceUser,
   }
-  const wanted = { ...layout, walDir: walFolder(layout) }
+  const wanted = { ...layout, walDir: walDirFlag(layout) }
   const inputs = {
     binDir: 'bin-dir',
     caDir: 'ca-dir',
@@ -239,24 +237,24 @@ const restoreFolderFindings = (
     walDir: 'wal-dir',
     serviceUser: 'service-user',
   }
-  const moved = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
-    (key) => found && found[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host),
+  const changed = (Object.keys(inputs) as (keyof typeof inputs)[]).filter(
+    (key) => inUnit && inUnit[key] !== wanted[key] && !hasOnlyStaleUnit(desired, host),
   )
   return [
-    ...when(moved.length > 0, {
+    ...when(changed.length > 0, {
       kind: 'restore-keeps-places',
-      problem: `its unit has another ${moved.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
+      problem: `its unit has another ${changed.map((key) => inputs[key]).join(' and ')}, which a restore does not change`,
       next: haveSameDirectories(observed.hosts)
         ? 'restore with the values in the unit, and deploy the new ones afterwards'
         : 'the members have different directories: first deploy with move-data; if the cluster cannot run, stop etcd on this host, leave it out of hosts and list its member in gone-members',
     }),
-    ...fixed.map((path) => ({
+    ...unrenamable.map((path) => ({
       kind: 'data-not-renamable' as const,
       problem: `${path} is a link or a mount point, so it cannot be renamed`,
-      next: `mount or link that disk at ${folderOf(path)} instead, or restore to other hosts`,
+      next: `mount or link that disk at ${parentOf(path)} instead, or restore to other hosts`,
     })),
     // A restore creates and corrects the directories of our own layout.
-    ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? closed : []).map((path) => ({
+    ...(host.adopted || (host.hasMemberData && layout.inheritsDirectories) ? unwritable : []).map((path) => ({
       kind: 'not-writable' as const,
       problem: `the user ${serviceUser} cannot write to ${path}`,
       next: `mount its disk, or run ${shell`install -d -m 700 -o ${serviceUser} ${path}`} there`,
@@ -267,7 +265,9 @@ const restoreFolderFindings = (
 /** The directories differ between members after an interrupted data move. */
 const haveSameDirectories = (hosts: readonly HostObserved[]): boolean => {
   const inUse = hosts.filter((host) => host.service.unit && !hasRetiredUnit(host))
-  return ['data-dir', 'wal-dir'].every((flag) => new Set(inUse.map((host) => settingOn(host, flag))).size < 2)
+  return ['data-dir', 'wal-dir'].every(
+    (flag) => new Set(inUse.map((host) => nextStartValue(host, flag))).size < 2,
+  )
 }
 
 const ownLayoutRestoreFindings = (
@@ -277,13 +277,17 @@ const ownLayoutRestoreFindings = (
 ): readonly HostFinding[] => {
   const { desired, observed } = situation
   const { service, hasMemberData } = hostOf(observed, member)
-  const begun = service.unit !== undefined || restoreRecordOn(situation, member.name) !== undefined
-  const ofNew = newMemberFindings(desired, observed, member, { expectsFiles: begun })
-  const ofKept = keptUnitFindings(situation, planRestoredHost(situation, member, now))
-  const findings = [...ofNew, ...ofKept.filter(({ kind }) => !ofNew.some((one) => one.kind === kind))]
-  if (findings.length > 0 || hasMemberData || begun) return findings
+  const expectsFiles = service.unit !== undefined || restoreRecordOn(situation, member.name) !== undefined
+  const asNewMember = newMemberFindings(desired, observed, member, { expectsFiles })
+  const forKeptUnit = keptUnitFindings(situation, planRestoredHost(situation, member, now))
+  const findings = [
+    ...asNewMember,
+    ...forKeptUnit.filter(({ kind }) => !asNewMember.some((one) => one.kind === kind)),
+  ]
+  if (findings.length > 0 || hasMemberData || expectsFiles) return findings
   const other =
-    dormantEvidence(desired, observed, member, othersBeforeBootstrap) ?? evidenceOf(desired, observed, member)
+    stoppedEtcdEvidence(desired, observed, member, othersBeforeBootstrap) ??
+    classifyHost(desired, observed, member)
   return when(other.kind === 'foreign', {
     kind: 'other-etcd',
     problem: other.clause,
@@ -306,7 +310,7 @@ const adoptedRestoreFindings = (
       },
     ]
   }
-  const [has, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
+  const [installed, wanted] = [host.binaries.etcd?.version ?? '', desired.release.version]
   return [
     ...checkHost({ desired: desiredFor(desired, member), observed, host, works: new Set(['start']) }),
     ...when(hasExpiredCertificate(host, now), {
@@ -314,16 +318,16 @@ const adoptedRestoreFindings = (
       problem: 'its certificate has expired, so the restored members could not connect',
       next: 'renew it first',
     }),
-    ...when(has !== wanted, {
+    ...when(installed !== wanted, {
       kind: 'restore-keeps-release',
-      problem: `has ${has ? `etcd ${has}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
-      ...remedyForOtherRelease(observed, wanted),
+      problem: `has ${installed ? `etcd ${installed}` : 'no working etcd'} instead of ${wanted}, and a restore does not change the release of an adopted cluster`,
+      ...adviceOnOtherRelease(observed, wanted),
     }),
   ]
 }
 
-/** Adopted members that a paused upgrade has left on several releases fit no value of `version`. */
-const remedyForOtherRelease = ({ hosts }: Observed, wanted: string): RunRemedy => {
+/** If a paused upgrade has left adopted members on several releases, no `version` matches them all. */
+const adviceOnOtherRelease = ({ hosts }: Observed, wanted: string): RunRemedy => {
   const releases = [...new Set(hosts.flatMap(({ binaries }) => binaries.etcd?.version || []))]
   const version = releases.includes(wanted) ? wanted : lowestVersion(releases)
   const manually = 'replace etcd and its tools on that host with that release'
@@ -343,13 +347,13 @@ const restoreSpaceFindings = (
 ): readonly HostFinding[] => {
   const [layout, host] = [layoutOf(desired, member), hostOf(observed, member)]
   const { dataDir, walDir, stateDir } = host
-  const left = traces.find((trace) => trace.member === member.name)?.leftBytes ?? 0
+  const left = traces.find((trace) => trace.member === member.name)?.leftoverBytes ?? 0
   const copy = dataDir.mount?.device === stateDir?.mount?.device ? size : 0
   // The old member needs space for its own WAL until it stops.
   const forLogs = 2 * spaceForScratch(0)
   return [
     { path: layout.dataDir, free: dataDir.availableBytes + left, need: size + copy + forLogs },
-    { path: walFolder(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
+    { path: walDirFlag(layout), free: walDir?.availableBytes ?? Infinity, need: forLogs },
   ].flatMap(({ path, free, need }) =>
     when(free < need, {
       kind: 'no-space',

@@ -9,7 +9,7 @@ import {
   showPrefix,
   type SnapshotContents,
 } from '../../cluster/keys/keys.js'
-import type { OpenQuestion } from '../../cluster/keys/prefixes.js'
+import type { UnresolvedLine } from '../../cluster/keys/prefixes.js'
 import type { Member } from '../../cluster/member.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
 import { inMebibytes } from '../../cluster/sizes.js'
@@ -51,13 +51,13 @@ export const refusalOfWrites = (desired: Desired, observed: Observed): Plan | un
 }
 
 /** The result of comparing a snapshot with the cluster. */
-export interface KeysSurveyed {
+export interface KeyComparison {
   /** The member that the keys are written through. */
   readonly member: string
   readonly snapshot: Pick<ChosenSnapshot, 'name' | 'sha256' | 'clusterId'>
   readonly contents: Pick<SnapshotContents, 'members'>
-  /** If there are any, no keys were compared. */
-  readonly questions: readonly OpenQuestion[]
+  /** Ambiguous lines of `restore-keys`. If there are any, no keys were compared. */
+  readonly questions: readonly UnresolvedLine[]
   readonly surveys: readonly PrefixSurvey[]
 }
 
@@ -68,8 +68,8 @@ const NOTHING_IN_LATEST =
  * Plans `restore-keys` from the comparison of a snapshot with a cluster that `refusalOfWrites` has accepted.
  * The plan is blocked if a prefix is ambiguous, no prefix has keys, or the keys could exceed a quota.
  */
-export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: KeysSurveyed): Plan => {
-  const { member, snapshot, questions, surveys } = surveyed
+export const planRestoreKeys = (desired: Desired, observed: Observed, comparison: KeyComparison): Plan => {
+  const { member, snapshot, questions, surveys } = comparison
   const { clusterId = '', members: listed = [] } = observed.cluster ?? {}
   const overwrite = desired.restore?.overwrite === true
   const empty = surveys.filter(hasNoKeysInSnapshot)
@@ -98,7 +98,7 @@ export const planRestoreKeys = (desired: Desired, observed: Observed, surveyed: 
   // If the name has a cluster ID, the choice of the snapshot has already warned.
   const isForeign =
     snapshot.clusterId === '' &&
-    !surveyed.contents.members.some(({ id }) => listed.some((row) => row.id === id))
+    !comparison.contents.members.some(({ id }) => listed.some((row) => row.id === id))
   const plan: Plan = {
     kind: 'ready',
     stages: stagesFor({ ...NO_WORK, desired, observed, keysToWrite, skipsVerdict }),
@@ -135,15 +135,15 @@ export const doAllMembersServe = (desired: Desired, observed: Observed): boolean
 const hasNoKeysInSnapshot = ({ same, missing, different, leased, expired }: PrefixSurvey): boolean =>
   same.count + missing.count + different.count + leased.count + expired.count === 0
 
-const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }: OpenQuestion): Finding => {
-  const [one, other] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
+const unclearPrefixFinding = ({ line, bothMatch, narrow, wide }: UnresolvedLine): Finding => {
+  const [asNarrow, asWide] = [narrow, wide].map((prefixes) => JSON.stringify(prefixes))
   return {
     kind: 'unclear-prefix',
     about: aboutInput('restore-keys'),
     problem: bothMatch
       ? `the line ${showPrefix(line)} can be read in two ways, and the snapshot has keys for both`
       : `the snapshot has no key that begins with ${narrow.map(showPrefix).join(' or ')}, and a part of that line would match other keys`,
-    next: `write that line as a JSON list, whose strings are taken as they are: ${one} or ${other}`,
+    next: `write that line as a JSON list, whose strings are taken as they are: ${asNarrow} or ${asWide}`,
   }
 }
 
@@ -194,12 +194,12 @@ const keySamplesInState = (surveys: readonly PrefixSurvey[], state: KeyState): r
   )
 
 const changedKeyNotes = (surveys: readonly PrefixSurvey[], overwrite: boolean): readonly string[] => {
-  const fate = overwrite
+  const label = overwrite
     ? 'values to replace'
     : 'values that differ are kept, unless restore-overwrite is true'
   return [
     ...keySamplesInState(surveys, 'missing').map((keys) => `missing keys: ${keys}`),
-    ...keySamplesInState(surveys, 'different').map((keys) => `${fate}: ${keys}`),
+    ...keySamplesInState(surveys, 'different').map((keys) => `${label}: ${keys}`),
   ]
 }
 

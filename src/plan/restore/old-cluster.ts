@@ -1,14 +1,14 @@
-/** Decides what a restore would replace, whether it may, and how far an earlier one got. */
+/** Determines which cluster a restore would replace, whether it may, and how far an earlier restore got. */
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { firstDestroyedMember, isRestoredFrom } from '../../cluster/data/history.js'
 import {
   highestKnownRevision,
   isRestoreUnfinished,
   type RestoreRecord,
-  type RestoreTraces,
+  type RestoreHostFacts,
   revisionAfterRestore,
 } from '../../cluster/data/restore-record.js'
-import type { ChosenSnapshot, RestoreAsked } from '../../cluster/data/snapshots.js'
+import type { ChosenSnapshot, RestoreRequest } from '../../cluster/data/snapshots.js'
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { canonicalAddress } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -20,11 +20,11 @@ import { hostOf } from '../state/hosts.js'
 /** The inputs and the hosts, as a restore sees them. */
 export interface RestoreSituation {
   readonly desired: Desired
-  readonly asked: RestoreAsked
-  /** Identifies what `restore-from` asks for. */
+  readonly asked: RestoreRequest
+  /** `restore-from` in the form that a restore record stores, to recognize a repeated request. */
   readonly from: string
   readonly observed: Observed
-  readonly traces: readonly RestoreTraces[]
+  readonly traces: readonly RestoreHostFacts[]
 }
 
 const restoreRecordsIn = ({ traces }: RestoreSituation): readonly RestoreRecord[] =>
@@ -35,8 +35,8 @@ export const restoreRecordOn = (
   name: string,
 ): RestoreRecord | undefined => traces.find(({ member }) => member === name)?.record
 
-/** Returns the record of an interrupted restore, from a host that could still put its old data back. */
-export const begunRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
+/** Returns the record of an interrupted restore, from a host that could still roll back to its old data. */
+export const uncommittedRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
   restoreRecordsIn(situation).find(({ phase }) => phase === 'begun')
 
 /** Returns the record of a restore that is committed on some host, and unfinished on some host. */
@@ -60,7 +60,7 @@ export const asksForSameRestore = (
   (confirm === '' ||
     (record.oldClusterId === '' ? confirm !== record.clusterId : confirm === record.oldClusterId))
 
-/** A job is run again soon, if at all. After this time the same inputs are about another disaster. */
+/** A job is re-run soon, if at all. After this time, the same inputs request a new restore. */
 const REPEAT_WITHIN_MS = 24 * 3_600_000
 
 /**
@@ -69,7 +69,7 @@ const REPEAT_WITHIN_MS = 24 * 3_600_000
  */
 const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean => {
   const { asked, traces } = situation
-  // Earlier releases did not record it, but needed it to replace a cluster.
+  // Earlier releases did not record `confirm`, but required it to replace a cluster.
   const hadConfirm = (record.confirm ?? record.oldClusterId) !== ''
   const own = traces.filter((trace) => trace.record?.token === record.token)
   const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup)
@@ -82,14 +82,14 @@ const isRepeatOf = (situation: RestoreSituation, record: RestoreRecord): boolean
 
 /** Returns the record of the restore that this run repeats, if the hosts still hold its cluster. */
 export const repeatedRestore = (situation: RestoreSituation): RestoreRecord | undefined =>
-  begunRestore(situation)
+  uncommittedRestore(situation)
     ? undefined
     : restoreRecordsIn(situation).find(
         (record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record),
       )
 
 /**
- * Returns the hosts that have a member's data or process, or whose data an interrupted restore has set aside.
+ * Returns the hosts that have a member's data or process, or whose data an interrupted restore moved aside.
  * Each comes with the ID of its cluster, which is empty if unreadable.
  */
 export const hostsWithMember = (
@@ -97,8 +97,10 @@ export const hostsWithMember = (
 ): readonly { readonly member: string; readonly id: string }[] =>
   situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
     const record = restoreRecordOn(situation, member)
-    const setAside = record?.phase === 'begun' ? record.oldClusterId : ''
-    return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : []
+    const oldDataClusterId = record?.phase === 'begun' ? record.oldClusterId : ''
+    return hasMemberData || process || oldDataClusterId
+      ? [{ member, id: dataOf?.clusterId ?? oldDataClusterId }]
+      : []
   })
 
 /** Returns the ID of the cluster that is on the hosts; empty if there is none, or its ID is unreadable. */
@@ -114,7 +116,7 @@ export const oldRevision = (
   snapshot?: Pick<ChosenSnapshot, 'clusterId'>,
 ): string => {
   const { cluster, offlineData = [], hosts } = situation.observed
-  const bringsBack =
+  const includesDestroyed =
     hostsWithMember(situation).length === 0 || firstDestroyedMember(hosts)?.clusterId === snapshot?.clusterId
   return highestKnownRevision([
     ...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
@@ -122,16 +124,16 @@ export const oldRevision = (
     ...restoreRecordsIn(situation).map((record) =>
       record.phase === 'begun' ? record.oldRevision : revisionAfterRestore(record),
     ),
-    ...(bringsBack ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
+    ...(includesDestroyed ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
   ])
 }
 
 export const identityFindings = (situation: RestoreSituation): readonly Finding[] => {
   const { desired, asked } = situation
   const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)]
-  const strangers = holding.filter((holder) => holder.id !== '' && holder.id !== id)
-  if (strangers.length > 0) {
-    return strangers.map((holder) => ({
+  const inOtherCluster = holding.filter((holder) => holder.id !== '' && holder.id !== id)
+  if (inOtherCluster.length > 0) {
+    return inOtherCluster.map((holder) => ({
       kind: 'several-clusters',
       about: aboutMembers(holder.member),
       problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
@@ -198,7 +200,7 @@ export const recordedMembersWithHosts = (
       const isListedThere = [peerAddressOf(member), ...(isOtherMember ? [] : [member.address])].some(
         isRecordedAddress,
       )
-      // A name needs more: a host that leaves may have had it. Such a host is restoring without new data.
+      // The name alone is no match, because a leaving host may have had it. Such a host has no new data.
       const { addresses = [], restoring, hasNewData } = hostOf(observed, member)
       const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress)
       return isListedThere || (member.name === name && confirmsName)

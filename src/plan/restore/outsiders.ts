@@ -8,7 +8,7 @@ import { visibleLine } from '../../text.js'
 import { aboutMembers, type Finding } from '../plan.js'
 import { hostOf } from '../state/hosts.js'
 import { goneMembersAdvice, type HostWithoutData, isGone, ranOn } from '../state/outdated-rows.js'
-import { begunRestore, recordedMembersWithHosts, type RestoreSituation } from './old-cluster.js'
+import { uncommittedRestore, recordedMembersWithHosts, type RestoreSituation } from './old-cluster.js'
 
 /** An old member whose peer URL and ID belong to no listed host. */
 export interface OldMember extends MemberListed {
@@ -47,7 +47,7 @@ export const oldMembersNotInHosts = (
   inSnapshot: readonly MemberListed[],
 ): readonly OldMember[] => {
   const { cluster, offlineData = [] } = situation.observed
-  const recorded = begunRestore(situation)?.members ?? {}
+  const recorded = uncommittedRestore(situation)?.members ?? {}
   const known = [
     ...(cluster?.members ?? offlineData.flatMap(({ members }) => members)),
     ...recordedMembersWithHosts(situation, recorded)

@@ -1,16 +1,16 @@
-/** A restore starts all members at once, so the names that they admit can change with their certificates. */
+/** A restore starts all members at once, so `--peer-cert-allowed-cn` can change with their certificates. */
 import type { Desired } from '../../cluster/desired.js'
-import { admitsName, ALLOWED_CN, allowing, commonNameIn } from '../../etcd/settings/peer-names.js'
+import { admitsName, ALLOWED_CN, allowedCnValue, commonNameIn } from '../../etcd/settings/peer-names.js'
 import { quoteArgument } from '../../etcd/unit/parse-unit.js'
-import { settingsIn } from '../../etcd/unit/read-unit.js'
+import { settingsFromUnit } from '../../etcd/unit/read-unit.js'
 import { peerNameOn } from '../certificates/common-name.js'
 import type { RestoredHost } from './hosts.js'
 
 /**
- * Returns the hosts with units whose peer port admits the names that the restored members will have. Nothing
- * else in a unit changes, because a restore often lacks the `etcd-args` that it was written with.
+ * Updates each unit to allow the CNs that the restored members will have. Nothing else in a unit changes,
+ * because a restore often lacks the `etcd-args` that the unit was written with.
  */
-export const withNamesAdmitted = (
+export const withPeerNamesAllowed = (
   { certificates, layouts }: Desired,
   hosts: readonly RestoredHost[],
 ): readonly RestoredHost[] => {
@@ -23,12 +23,12 @@ export const withNamesAdmitted = (
   const flag = (value: string): string => quoteArgument(`--${ALLOWED_CN}=${value}`)
   return hosts.map((restored) => {
     const { member, unit, differences } = restored
-    const allowed = settingsIn(unit).value(ALLOWED_CN)
+    const allowed = settingsFromUnit(unit).value(ALLOWED_CN)
     if (names.every((name) => admitsName(allowed, name))) return restored
-    const detail = `its unit differs: --${ALLOWED_CN}: ${allowed} -> ${allowing(names)}`
+    const detail = `its unit differs: --${ALLOWED_CN}: ${allowed} -> ${allowedCnValue(names)}`
     return {
       ...restored,
-      unit: unit.replace(flag(allowed), () => flag(allowing(names))),
+      unit: unit.replace(flag(allowed), () => flag(allowedCnValue(names))),
       differences: [...differences, { member: member.name, aspect: 'unit', removedBy: 'start', detail }],
     }
   })

@@ -1,4 +1,4 @@
-/** Decides which release the members of a restore get, and checks that it suits the snapshot. */
+/** Decides which release the members of a restore get, and checks that it can read the snapshot. */
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { compareMinors, isDowngrade, lowestVersion, minorOf, parseVersion } from '../../cluster/version.js'
@@ -10,7 +10,7 @@ import { when } from '../findings.js'
 import { aboutInput, type CompletedUpgrade, type Finding } from '../plan.js'
 import { isLimited, limitPassedFinding, oldestAcceptedMinor } from '../release/point-of-no-return.js'
 import { hostOf } from '../state/hosts.js'
-import { begunRestore, type RestoreSituation } from './old-cluster.js'
+import { uncommittedRestore, type RestoreSituation } from './old-cluster.js'
 
 const hasUnitInUse = (host: HostObserved): boolean => host.service.unit !== undefined && !hasRetiredUnit(host)
 
@@ -21,16 +21,16 @@ const minorBeforeRestore = ({ desired, observed }: RestoreSituation, snapshot: C
   return minor === '' || isAssumed ? snapshot.minor : minor
 }
 
-/** Returns the oldest of the members' releases that can read the snapshot, or else any; empty without one. */
+/** Returns the oldest installed release, preferring those that can read the snapshot; empty if none. */
 const installedRelease = ({ desired, observed }: RestoreSituation, snapshot: ChosenSnapshot): string => {
   // A destroy removes the unit, but leaves the release on which the old data ran.
-  const hasRun = (version: string): boolean =>
+  const ranOldData = (version: string): boolean =>
     snapshot.isOldData === true && minorOf(version) === snapshot.minor && canBumpRevision(version)
   const hosts = desired.members.map((member) => hostOf(observed, member))
   const installed = (hosts.some(hasUnitInUse) ? hosts.filter(hasUnitInUse) : hosts).flatMap(
     ({ service, binaries }) => {
       const version = binaries.etcd?.version
-      return version && (service.unit !== undefined || hasRun(version)) ? version : []
+      return version && (service.unit !== undefined || ranOldData(version)) ? version : []
     },
   )
   const readers = installed.filter((version) => compareMinors(version, `${snapshot.minor}.0`) >= 0)
@@ -38,9 +38,11 @@ const installedRelease = ({ desired, observed }: RestoreSituation, snapshot: Cho
 }
 
 /**
- * Returns the release of the restored members: `version`, else that of an interrupted restore, else the
- * hosts' oldest, so that nobody is upgraded unless the snapshot requires it. If the hosts have none, or have
- * lost the last one of a paused upgrade, it is the snapshot's release or the best patch of its minor.
+ * Returns the release of the restored members. The first of these applies:
+ * 1. `version`.
+ * 2. The release of an interrupted restore.
+ * 3. The oldest installed release, unless it would complete a paused upgrade.
+ * 4. The snapshot's release, or else the best patch of its minor version.
  */
 export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnapshot): string => {
   const { release, minor } = snapshot
@@ -54,7 +56,7 @@ export const restoreVersion = (situation: RestoreSituation, snapshot: ChosenSnap
   const isReleaseUsable = canBumpRevision(release) && ['', minorOf(release)].includes(minor)
   return (
     situation.desired.release.version ||
-    begunRestore(situation)?.version ||
+    uncommittedRestore(situation)?.version ||
     (!wouldUpgrade && installed) ||
     (isReleaseUsable && release) ||
     (BEST_PATCH[minor] ?? RECOMMENDED)
@@ -71,20 +73,23 @@ export const upgradeCompletedByRestore = (
 }
 
 /** Reports a restore that would give all members a release which `stop-after` holds back. */
-export const limitFindings = (situation: RestoreSituation, snapshot: ChosenSnapshot): readonly Finding[] => {
+export const stopAfterFindings = (
+  situation: RestoreSituation,
+  snapshot: ChosenSnapshot,
+): readonly Finding[] => {
   const { desired, observed } = situation
   if (!isLimited(desired, observed)) return []
   const { version } = desired.release
   const withoutVersion = { ...desired, release: { ...desired.release, version: '' } }
   const kept = restoreVersion({ ...situation, desired: withoutVersion }, snapshot)
   const previous = canBumpRevision(kept) ? kept : (BEST_PATCH[minorOf(kept)] ?? kept)
-  const canGoBack = isDowngrade([version], previous) && !desired.layout.adopted
-  const undo = canGoBack ? `restore with version ${previous}` : undefined
+  const canDowngrade = isDowngrade([version], previous) && !desired.layout.adopted
+  const undo = canDowngrade ? `restore with version ${previous}` : undefined
   const upgrade = upgradeCompletedByRestore(situation, snapshot)
   if (upgrade)
     return [limitPassedFinding(upgrade, version, minorOf(previous) === upgrade.from ? undo : undefined)]
-  // A patch that cannot restore is no alternative.
-  return when(canGoBack && previous === installedRelease(situation, snapshot), {
+  // Do not advise a patch release that cannot restore.
+  return when(canDowngrade && previous === installedRelease(situation, snapshot), {
     kind: 'stage-cannot-pause',
     about: aboutInput('stop-after'),
     problem: `cannot pause a restore, which would upgrade every member to ${version}`,
@@ -101,27 +106,27 @@ export const releaseFindings = (
   { minor }: Pick<ChosenSnapshot, 'minor'>,
   isAdopted = false,
 ): readonly Finding[] => {
-  // A restore does not change another tool's release, and a deploy cannot if the cluster is dead.
+  // A restore does not change an adopted release, and a deploy cannot while the cluster is down.
   const advice = (release: string): string =>
     isAdopted
       ? `replace etcd and its tools on each host with those of ${release} and run again, or restore to blank hosts with version: ${release}`
       : `set version to ${release}`
-  const remedy = (better: string): string =>
-    advice(BEST_PATCH[better] ?? better) +
-    (better === '3.5' && minor === '3.4'
+  const adviceForMinor = (targetMinor: string): string =>
+    advice(BEST_PATCH[targetMinor] ?? targetMinor) +
+    (targetMinor === '3.5' && minor === '3.4'
       ? `; ${BEST_PATCH[minor]} would do too, but 3.4 is at its end of life`
       : '')
   const about = aboutInput('version')
-  const ahead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
-  if (ahead < 0) {
+  const minorsAhead = parseVersion(`${minor}.0`) ? compareMinors(version, `${minor}.0`) : 0
+  if (minorsAhead < 0) {
     const problem = `etcd ${version} is older than the snapshot, which comes from etcd ${minor}`
-    return [{ kind: 'snapshot-too-new', about, problem, next: remedy(minor) }]
+    return [{ kind: 'snapshot-too-new', about, problem, next: adviceForMinor(minor) }]
   }
-  if (ahead > 1) {
+  if (minorsAhead > 1) {
     const problem = `etcd ${version} would skip a minor release: the snapshot comes from etcd ${minor}`
     const next =
       nextMinor(minor) in BEST_PATCH
-        ? remedy(nextMinor(minor))
+        ? adviceForMinor(nextMinor(minor))
         : `restore it manually with etcd ${minor}, upgrade that cluster to 3.3 or later, and take a new snapshot`
     return [{ kind: 'snapshot-too-old', about, problem, next }]
   }
@@ -129,6 +134,6 @@ export const releaseFindings = (
     kind: 'release-cannot-bump',
     about,
     problem: `etcd ${version} cannot raise the revision of a snapshot, so clients would see it go backwards`,
-    next: remedy(minorOf(version) === '3.4' && minor === '3.4' ? '3.5' : minorOf(version)),
+    next: adviceForMinor(minorOf(version) === '3.4' && minor === '3.4' ? '3.5' : minorOf(version)),
   })
 }

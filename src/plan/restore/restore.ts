@@ -1,4 +1,4 @@
-/** Plans a restore from its start. */
+/** Plans a new restore. `resume.ts` plans the rest of a committed one. */
 import { firstDestroyedMember } from '../../cluster/data/history.js'
 import { isRestoreUnfinished, lostRevisions, type RestoreRecord } from '../../cluster/data/restore-record.js'
 import type { ChosenSnapshot } from '../../cluster/data/snapshots.js'
@@ -16,7 +16,7 @@ import { nameListFindings, peerNameFindings } from '../certificates/common-name.
 import { blockEmptyHosts } from '../checks/empty-hosts.js'
 import { directoryDifferences } from '../differences/differences.js'
 import { when } from '../findings.js'
-import { networkFindings, withSourcesKept } from '../members/networks.js'
+import { networkFindings, withSourceAddressesKept } from '../members/networks.js'
 import {
   aboutInput,
   aboutMembers,
@@ -39,7 +39,7 @@ import { accessWarnings, lockedOutFindings } from './access.js'
 import { clientEffects, leaseWarnings } from './clients.js'
 import { certificateFindings, type RestoredHost, planRestoredHost, restoreHostFindings } from './hosts.js'
 import {
-  begunRestore,
+  uncommittedRestore,
   hostsWithMember,
   oldClusterId,
   oldRevision,
@@ -47,8 +47,8 @@ import {
   type RestoreSituation,
 } from './old-cluster.js'
 import { isOnHosts, type Outsider, outsiderFindings } from './outsiders.js'
-import { withNamesAdmitted } from './peer-names.js'
-import { limitFindings, releaseFindings, upgradeCompletedByRestore } from './release.js'
+import { withPeerNamesAllowed } from './peer-names.js'
+import { stopAfterFindings, releaseFindings, upgradeCompletedByRestore } from './release.js'
 
 export const refusalOfRestore = (findings: readonly Finding[]): BlockedPlan | undefined =>
   blockedIfAny('the snapshot cannot be restored now', findings)
@@ -61,13 +61,13 @@ export const withRestoreTarget = <S extends RestoreSituation>(
   situation: S,
   { version, token }: Pick<RestoreRecord, 'version' | 'token'>,
 ): S => {
-  const [{ observed }, desired] = [situation, withSourcesKept(situation.desired, situation.observed)]
+  const [{ observed }, desired] = [situation, withSourceAddressesKept(situation.desired, situation.observed)]
   const kept = withKeptFlags(withToken(desired, desired.etcd.clusterToken || token), desired, observed)
   return { ...situation, desired: { ...kept, release: { ...desired.release, version } } }
 }
 
 export const planRestoredHosts = (situation: RestoreSituation, now: Date): readonly RestoredHost[] =>
-  withNamesAdmitted(
+  withPeerNamesAllowed(
     situation.desired,
     situation.desired.members.map((member) => planRestoredHost(situation, member, now)),
   )
@@ -89,20 +89,20 @@ export const preflightFindings = (
       snapshot,
       observed.hosts.some(({ adopted }) => adopted),
     ),
-    ...limitFindings(situation, snapshot),
+    ...stopAfterFindings(situation, snapshot),
     ...unknownFlagFindings(desired, desired.release.version),
     ...(desired.layouts
       ? []
       : [...peerNameFindings(desired, observed), ...nameListFindings(desired, desired)]),
-    ...(risks.kind === 'blocked' && !begunRestore(situation) ? risks.findings : []),
-    ...(begunRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
+    ...(risks.kind === 'blocked' && !uncommittedRestore(situation) ? risks.findings : []),
+    ...(uncommittedRestore(situation) ? [] : v2RestoreFindings(desired, observed)),
     ...networkFindings(desired, { ...observed, links: [] }),
     ...restoreHostFindings(situation, snapshot, now),
     ...certificateFindings(desired, planRestoredHosts(situation, now)),
   ]
 }
 
-/** A snapshot that a scratch member has read, and what is known of the old cluster since. */
+/** A snapshot that a temporary etcd has read, and how the old cluster differs from it. */
 export interface VerifiedSnapshot {
   readonly snapshot: ChosenSnapshot
   readonly contents: SnapshotContents
@@ -112,20 +112,20 @@ export interface VerifiedSnapshot {
   readonly loginRefusal?: AuthenticationRefusal | undefined
   /** Lines on the keys that the restore changes. */
   readonly loss: readonly string[]
-  /** The number of keys that only the old cluster has; absent if it could not be asked. */
+  /** The number of keys that only the old cluster has; absent if it could not be queried. */
   readonly goneKeys?: number | undefined
 }
 
-/** Plans a restore that has passed `preflightFindings`. What `proven` shows may still block it. */
-export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapshot, now: Date): Plan => {
+/** Plans a restore that has passed `preflightFindings`. The contents of the snapshot may still block it. */
+export const planRestore = (situation: RestoreSituation, verified: VerifiedSnapshot, now: Date): Plan => {
   const { desired } = situation
-  const { snapshot, contents } = proven
+  const { snapshot, contents } = verified
   const hosts = planRestoredHosts(situation, now)
   const refusal = refusalOfRestore([
-    ...outsiderFindings(situation, proven.outsiders),
+    ...outsiderFindings(situation, verified.outsiders),
     ...snapshotQuotaFindings(hosts, contents),
-    ...emptySnapshotFindings(situation, proven),
-    ...lockedOutFindings(situation, contents.access, proven.loginRefusal),
+    ...emptySnapshotFindings(situation, verified),
+    ...lockedOutFindings(situation, contents.access, verified.loginRefusal),
   ])
   if (refusal) return refusal
   const everyone = stayingAndLeavingMembers(desired).map(({ name }) => name)
@@ -133,7 +133,7 @@ export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapsho
     !layoutOf(desired, member).adopted && differences.length + directoryDifferences(desired, host).length > 0
   const clusterId = oldClusterId(situation)
   const isServing = situation.observed.cluster?.statuses?.some(({ isLeader }) => isLeader) ?? false
-  const effects = clientEffects(proven.clients, situation.asked, isServing)
+  const effects = clientEffects(verified.clients, situation.asked, isServing)
   const completesUpgrade = upgradeCompletedByRestore(situation, snapshot)
   const plan = {
     ...readyRestorePlan(situation, hosts, {
@@ -149,8 +149,8 @@ export const planRestore = (situation: RestoreSituation, proven: VerifiedSnapsho
     ...(clusterId !== '' && { clusterId, needsConfirm: clusterId }),
     ...(completesUpgrade && { completesUpgrade }),
     ...(effects.length > 0 && { clientEffects: effects }),
-    notes: [...lossNotes(situation, proven, now), ...inputNotes(situation, hosts)],
-    warnings: restoreWarnings(situation, proven),
+    notes: [...lossNotes(situation, verified, now), ...inputNotes(situation, hosts)],
+    warnings: restoreWarnings(situation, verified),
   }
   return blockEmptyHosts(plan, desired)
 }
@@ -211,9 +211,12 @@ const describeLossToEmptySnapshot = (
  * Reports a snapshot without keys that `latest` or a time has chosen, if the cluster has keys or may have. A
  * backup may have run after the keys were deleted, so only a named snapshot may empty a cluster.
  */
-const emptySnapshotFindings = (situation: RestoreSituation, proven: VerifiedSnapshot): readonly Finding[] => {
+const emptySnapshotFindings = (
+  situation: RestoreSituation,
+  verified: VerifiedSnapshot,
+): readonly Finding[] => {
   const problem =
-    ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, proven)
+    ['latest', 'time'].includes(situation.asked.from.kind) && describeLossToEmptySnapshot(situation, verified)
   const next = 'set it to the name of an earlier snapshot, or to this name if the cluster is to be empty'
   return problem ? [{ kind: 'snapshot-empty', about: aboutInput('restore-from'), problem, next }] : []
 }
@@ -250,7 +253,7 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
       `cluster ${destroyed?.clusterId} was destroyed on these hosts: the members get its directories and ports unless inputs set others, but not its etcd-args`,
     ),
     ...when(
-      begunRestore(situation) !== undefined,
+      uncommittedRestore(situation) !== undefined,
       'an earlier restore was interrupted before it was committed: this one takes its place',
     ),
     ...when(id !== '' && situation.asked.confirm === '', `the restore needs confirm: ${id}`),
@@ -266,13 +269,13 @@ const inputNotes = (situation: RestoreSituation, hosts: readonly RestoredHost[])
   ]
 }
 
-const restoreWarnings = (situation: RestoreSituation, proven: VerifiedSnapshot): readonly string[] => {
-  const { snapshot, contents } = proven
+const restoreWarnings = (situation: RestoreSituation, verified: VerifiedSnapshot): readonly string[] => {
+  const { snapshot, contents } = verified
   const { release } = situation.desired
   const isClone = !contents.members.some((row) => isOnHosts(situation, row))
   const unlinked = situation.observed.hosts.filter(({ process, hasMemberData }) => process && !hasMemberData)
   return [
-    ...[describeLossToEmptySnapshot(situation, proven) ?? []].flat(),
+    ...[describeLossToEmptySnapshot(situation, verified) ?? []].flat(),
     ...v2RestoreWarnings(situation.observed),
     ...when(
       isClone,
@@ -282,7 +285,7 @@ const restoreWarnings = (situation: RestoreSituation, proven: VerifiedSnapshot):
       situation.traces.flatMap(({ access }) => access ?? []),
       contents.access,
     ),
-    ...leaseWarnings(proven.clients, situation.asked),
+    ...leaseWarnings(verified.clients, situation.asked),
     ...when(
       !isClone && contents.members.some(({ peerUrls }) => peerUrls.length > 1),
       'each restored member is listed with one peer URL, at its address in hosts: add the others with etcdctl member update',
@@ -340,8 +343,8 @@ export const newRestoreRecord = (
 }
 
 /**
- * Returns what is needed to undo a restore on a host: the suffix under which its old data is set aside, and
- * whether etcd ran. After an interrupted restore, both come from the host's record of that restore.
+ * Returns what is needed to roll back a restore on a host: the suffix that its old data gets, and whether
+ * etcd was running. After an interrupted restore, both come from the host's record of that restore.
  */
 export const stateBeforeRestore = (
   situation: RestoreSituation,

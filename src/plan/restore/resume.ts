@@ -13,28 +13,37 @@ import {
 import { planRestoredHosts, readyRestorePlan, refusalOfRestore } from './restore.js'
 
 /** Plans the rest of a committed restore: empty if it is done, blocked if inputs or hosts do not fit. */
-export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
+export const planResumedRestore = (situation: RestoreSituation, record: RestoreRecord, now: Date): Plan => {
   const refusal = refusalOfRestore(continuedIdentityFindings(situation, record))
   if (refusal) return refusal
   const { desired } = situation
   const { clusterId, snapshot } = record
-  const own = situation.traces.filter((trace) => trace.record?.token === record.token)
-  const closed = own.filter((trace) => isRestoreUnfinished(trace.record)).map(({ member }) => member)
-  const isDone = closed.length === 0 && own.some((trace) => trace.record?.phase === 'done')
-  const hosts = planRestoredHosts(situation, now).filter(({ member }) => closed.includes(member.name))
+  const participants = situation.traces.filter((trace) => trace.record?.token === record.token)
+  const pending = participants
+    .filter((trace) => isRestoreUnfinished(trace.record))
+    .map(({ member }) => member)
+  const isDone = pending.length === 0 && participants.some((trace) => trace.record?.phase === 'done')
+  const hosts = planRestoredHosts(situation, now).filter(({ member }) => pending.includes(member.name))
   const findings = isDone
     ? []
     : [
-        ...otherInputFindings(situation, record, closed),
+        ...otherInputFindings(situation, record, pending),
         ...certificateFindings(desired, hosts),
         ...hosts.flatMap((one) =>
           withSubject(aboutMembers(one.member.name), keptUnitFindings(situation, one)),
         ),
       ]
   if (findings.length > 0) return blocked('an earlier restore must be finished first', { findings })
-  const opening = isDone ? [] : own.map(({ member }) => member)
+  const opening = isDone ? [] : participants.map(({ member }) => member)
   const missing = isDone ? [] : Object.keys(record.members).filter((name) => !opening.includes(name))
-  const restore = { sha256: snapshot.sha256, unprepared: [], building: [], stopping: [], closed, opening }
+  const restore = {
+    sha256: snapshot.sha256,
+    unprepared: [],
+    building: [],
+    stopping: [],
+    closed: pending,
+    opening,
+  }
   return {
     ...readyRestorePlan(situation, hosts, restore, missing.length === 0),
     clusterId,
@@ -55,11 +64,11 @@ export const planRestOfRestore = (situation: RestoreSituation, record: RestoreRe
   }
 }
 
-/** Reports inputs that differ from those of the committed restore, and hosts that have gone on without it. */
+/** Reports inputs that differ from the committed restore's, and hosts that now hold another cluster. */
 const otherInputFindings = (
   situation: RestoreSituation,
   record: RestoreRecord,
-  closed: readonly string[],
+  pending: readonly string[],
 ): readonly Finding[] => {
   const otherInput = (input: string, problem: string): Finding => ({
     kind: 'restore-has-other-inputs',
@@ -70,8 +79,8 @@ const otherInputFindings = (
   const urlOf = (name: string) => situation.desired.members.find((member) => member.name === name)?.peerUrl
   const recorded = Object.entries(record.members).map(([name, url]) => `${name} at ${url}`)
   const hasOtherHosts =
-    closed.some((name) => urlOf(name) !== record.members[name]) ||
-    hostsWithMember(situation).some(({ member, id }) => !closed.includes(member) && id !== record.clusterId)
+    pending.some((name) => urlOf(name) !== record.members[name]) ||
+    hostsWithMember(situation).some(({ member, id }) => !pending.includes(member) && id !== record.clusterId)
   const leases = record.revokesLeases ? 'revoke' : 'keep'
   const confirm = record.oldClusterId && ` with confirm: ${record.oldClusterId}`
   return [

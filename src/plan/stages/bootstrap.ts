@@ -1,5 +1,5 @@
 import type { Layout } from '../../cluster/desired.js'
-import { bootstrapMarkerPath } from '../../cluster/places.js'
+import { bootstrapMarkerPath } from '../../cluster/paths.js'
 import { when } from '../findings.js'
 import { replacedUnits } from '../other-etcds/retired-units.js'
 import type { Aspect } from '../plan.js'

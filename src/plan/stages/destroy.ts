@@ -1,17 +1,17 @@
-import type { MemberHome } from '../../cluster/data/destroy.js'
+import type { MemberPaths } from '../../cluster/data/destroy.js'
 import type { Item } from '../stage.js'
 import type { StageRecord } from './record.js'
 
 /** The end of one member. */
 export interface Destruction extends Item {
-  readonly home: MemberHome
+  readonly home: MemberPaths
   readonly act: 'set-aside' | 'delete'
   readonly isOurUnit: boolean
 }
 
 declare module '../stage.js' {
   interface StageItems {
-    readonly 'shut-down': Item & { readonly home: MemberHome }
+    readonly 'shut-down': Item & { readonly home: MemberPaths }
     readonly dispose: Destruction
   }
 }

@@ -1,4 +1,4 @@
-import { hasDowngradeNote } from '../../cluster/observed.js'
+import { hasDowngradeMarker } from '../../cluster/observed.js'
 import { minorOf } from '../../cluster/version.js'
 import { downgradeTarget, goesBackAMinor } from '../release/downgrade.js'
 import type { StageRecord } from './record.js'
@@ -61,7 +61,9 @@ export const endDowngrade: StageRecord<'end-downgrade'> = {
   plan: ({ desired, observed, upgrade, enablesDowngrade }) => {
     const changesMinor = upgrade?.from.some(({ version }) => minorOf(version) !== minorOf(upgrade.to))
     const isUnderWay =
-      enablesDowngrade || hasDowngradeNote(observed.hosts) || downgradeTarget(observed.cluster) !== undefined
+      enablesDowngrade ||
+      hasDowngradeMarker(observed.hosts) ||
+      downgradeTarget(observed.cluster) !== undefined
     return (changesMinor && isUnderWay ? desired.members : []).map(({ name }) => ({
       member: name,
       reason: 'until then etcd accepts no new members, and no upgrade',

@@ -1,4 +1,4 @@
-import type { FolderMove } from '../../cluster/places.js'
+import type { DirectoryMove } from '../../cluster/paths.js'
 import { UNKNOWN_MEMBER_ID } from '../changes.js'
 import { when } from '../findings.js'
 import { incompleteMemberLists } from '../release/upgrade.js'
@@ -16,7 +16,7 @@ declare module '../stage.js' {
     readonly remove: Item & { readonly id: string }
     readonly retire: Item & { readonly id: string }
     readonly readdress: Item & { readonly id: string }
-    readonly relocate: Item & { readonly moves: readonly FolderMove[] }
+    readonly relocate: Item & { readonly moves: readonly DirectoryMove[] }
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { FolderMove } from '../../cluster/places.js'
+import type { DirectoryMove } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import type { MemberChange, MembershipChange } from '../changes.js'
 import type { Difference, Rollout, UpgradePlan } from '../plan.js'
@@ -12,7 +12,7 @@ import type { Moved } from '../state/moved-members.js'
 export interface Relocated {
   readonly member: Member
   /** Empty if the data was moved already, and the member only has to be started. */
-  readonly moves: readonly FolderMove[]
+  readonly moves: readonly DirectoryMove[]
 }
 
 /** A member that is started for the first time, and what its host lacks. */

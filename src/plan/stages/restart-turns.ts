@@ -2,7 +2,7 @@
 import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { BootFacts, TurnNote } from '../../cluster/roll/restarts.js'
+import type { BootFacts, RestartMarker } from '../../cluster/roll/restarts.js'
 import type { TargetState } from '../../cluster/target.js'
 import { type Message, ofMember } from '../../message.js'
 import { pendingEdits } from '../checks/edits.js'
@@ -28,7 +28,7 @@ export const bootFactsOf = ({ boots = [] }: Pick<Observed, 'boots'>, name: strin
 const NOTE_COUNTS_MS = 20 * 3_600_000
 
 /** Returns the marker file of an unfinished run, unless it is too old or the host's clock was set back. */
-export const recentNote = ({ note }: BootFacts): TurnNote | undefined =>
+export const recentNote = ({ note }: BootFacts): RestartMarker | undefined =>
   note && note.ageMs > -60_000 && note.ageMs < NOTE_COUNTS_MS ? note : undefined
 
 /** Checks whether an unfinished run of this operation has restarted the member, and not ended its turn. */

@@ -2,7 +2,7 @@
  * Decides which older snapshots a new one replaces. Each host keeps its own: only snapshots of the cluster on
  * the host of the new one are deleted. The number to keep is the cluster's, whichever host has recorded it.
  */
-import type { KeepGiven, StoredSnapshot } from '../../cluster/data/snapshots.js'
+import type { KeepSetting, StoredSnapshot } from '../../cluster/data/snapshots.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { TargetState } from '../../cluster/target.js'
 import { count } from '../../text.js'
@@ -19,7 +19,7 @@ export interface Retention {
   /** Absent if none is deleted. */
   readonly deletes?: readonly Deletion[]
   /** The value of an earlier run, which is recorded again with the new snapshot; absent if none counts. */
-  readonly keeps?: KeepGiven
+  readonly keeps?: KeepSetting
 }
 
 /**
@@ -73,14 +73,14 @@ export const planRetention = (
  */
 const lostRecord = (
   own: readonly StoredSnapshot[],
-  keeps: KeepGiven | undefined,
+  keeps: KeepSetting | undefined,
 ): StoredSnapshot | undefined => {
   const since = keeps?.time ?? own.findLast(({ release }) => release !== '')?.time
   if (since === undefined) return undefined
   return own.find(({ release, time }) => release === '' && Date.parse(time) > Date.parse(since))
 }
 
-const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepGiven | undefined =>
+const lastGivenSnapshotKeep = (snapshots: readonly StoredSnapshot[]): KeepSetting | undefined =>
   snapshots.flatMap(({ keep }) => keep ?? []).sort((a, b) => Date.parse(b.time) - Date.parse(a.time))[0]
 
 /**

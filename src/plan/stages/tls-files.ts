@@ -1,4 +1,4 @@
-import { addedTlsDir } from '../../cluster/places.js'
+import { addedTlsDir } from '../../cluster/paths.js'
 import { firstCertificateRequest, needsTlsFiles } from '../state/added-tls.js'
 import { isAdopted } from '../state/adopted.js'
 import type { StageRecord } from './record.js'

@@ -2,7 +2,7 @@
 import { type EtcdFlag, lastFlag } from '../../cluster/desired.js'
 import { type Member, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { addedTlsDir, tlsFilePaths } from '../../cluster/places.js'
+import { addedTlsDir, tlsFilePaths } from '../../cluster/paths.js'
 import type { TargetState } from '../../cluster/target.js'
 import { isEveryAddress, socketsIn } from '../../etcd/settings/in-force.js'
 import { memoizeByObject } from '../../etcd/settings/settings.js'

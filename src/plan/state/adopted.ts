@@ -1,6 +1,6 @@
 /** Queries on members that another tool has installed. */
 import type { AdoptedFact, HostObserved } from '../../cluster/observed-host.js'
-import { overridePaths } from '../../cluster/places.js'
+import { overridePaths } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
 import type { ForeignStart } from '../../etcd/unit/foreign-start.js'
 import { sameCaBundle } from '../../pki/trust.js'

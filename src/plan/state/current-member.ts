@@ -2,14 +2,19 @@
 import type { HostObserved } from '../../cluster/observed-host.js'
 import { nextStartVariables, processVariables, type Variable } from '../../etcd/settings/environment.js'
 import { memoizeByObject, serviceSettings } from '../../etcd/settings/settings.js'
-import { type EtcdPlaces, findPlaces, placesIn, UNKNOWN_PLACES } from '../../etcd/unit/found-start.js'
+import {
+  type EtcdLocations,
+  locationsOf,
+  locationsFromSettings,
+  UNKNOWN_LOCATIONS,
+} from '../../etcd/unit/found-start.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 
 /** The owner of a member's unit. A deploy changes `other-tool` through a drop-in, and `container` never. */
 export type Manager = 'etcd-deploy' | 'other-tool' | 'container'
 
 /** A member with the directories and URLs of its process, or else of its next start. */
-export interface CurrentMember extends EtcdPlaces {
+export interface CurrentMember extends EtcdLocations {
   readonly managedBy: Manager
   /** It runs, or has data in its own directories. `hasMemberData` is about the requested ones. */
   readonly holdsData: boolean
@@ -26,7 +31,7 @@ export const currentMemberOn = memoizeByObject((host: HostObserved): CurrentMemb
   return {
     managedBy: runBy ? 'container' : isOurUnit(unitTextOf(host)) ? 'etcd-deploy' : 'other-tool',
     holdsData: process !== undefined || (adopted ? host.hasMemberData : unitHolds.length > 0),
-    ...(placesOf(host) ?? UNKNOWN_PLACES),
+    ...(placesOf(host) ?? UNKNOWN_LOCATIONS),
   }
 })
 
@@ -38,18 +43,25 @@ export const holdsDataOfUnit = (host: HostObserved): boolean => {
   return current?.managedBy === 'etcd-deploy' && current.holdsData
 }
 
-const placesOf = (host: HostObserved): EtcdPlaces | undefined => {
+const placesOf = (host: HostObserved): EtcdLocations | undefined => {
   const { adopted, process, service, environment } = host
   if (adopted) {
     const settings = serviceSettings(host)
     const { dataDir, walDir } = adopted.layout
-    return { ...(settings ? placesIn(settings) : UNKNOWN_PLACES), dataDir, walDir }
+    return { ...(settings ? locationsFromSettings(settings) : UNKNOWN_LOCATIONS), dataDir, walDir }
   }
   if (process)
-    return findPlaces({ argv: process.argv, variables: byName(environment && processVariables(environment)) })
+    return locationsOf({
+      argv: process.argv,
+      variables: byName(environment && processVariables(environment)),
+    })
   const unitText = service.unit?.text
   if (unitText === undefined) return undefined
-  return findPlaces({ argv: [], unitText, variables: byName(environment && nextStartVariables(environment)) })
+  return locationsOf({
+    argv: [],
+    unitText,
+    variables: byName(environment && nextStartVariables(environment)),
+  })
 }
 
 const byName = (variables: readonly Variable[] = []): Readonly<Record<string, string>> =>

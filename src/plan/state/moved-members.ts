@@ -1,5 +1,5 @@
 /** Finds the members whose peer URL in `hosts` differs from the member list. */
-import { type Addressing, hasAddressWords } from '../../cluster/addresses.js'
+import { type Addressing, hasAddressOptions } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import {
   bareHost,
@@ -11,7 +11,7 @@ import {
 } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { ClusterObserved, Observed } from '../../cluster/observed.js'
-import { walFolder } from '../../cluster/places.js'
+import { walDirFlag } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { listensAt, runningSettings, unitSettings } from '../../etcd/settings/settings.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
@@ -74,7 +74,7 @@ export const findMovedMembers = (desired: Desired, observed: Observed): readonly
     const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true)
     const { address, words } = inputsFromUnit(host?.service.unit?.text ?? '')
     const was = address === undefined || host?.adopted ? undefined : { address, ...words }
-    return [{ member, row, up, ...(was && [was, member].some(hasAddressWords) && { was }) }]
+    return [{ member, row, up, ...(was && [was, member].some(hasAddressOptions) && { was }) }]
   })
 }
 
@@ -93,7 +93,7 @@ export const rowOfHost = (
   const settings = runningSettings(host) ?? (unitHolds?.length ? unitSettings(host) : undefined)
   if (settings === undefined) return undefined
   const isInPlace =
-    settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walFolder(layout)
+    settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === walDirFlag(layout)
   return isInPlace
     ? undefined
     : members.find(

@@ -1,7 +1,7 @@
 /** Decides what becomes of the unit and the drop-ins that a member leaves. */
 import type { Desired, Layout } from '../../cluster/desired.js'
-import type { AdoptedFact, FoundService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
-import { overridePaths, STATE_DIR, unitPath } from '../../cluster/places.js'
+import type { AdoptedFact, DiscoveredService, HostObserved, UnitFile } from '../../cluster/observed-host.js'
+import { overridePaths, STATE_DIR, unitPath } from '../../cluster/paths.js'
 import { nextStartVariables } from '../../etcd/settings/environment.js'
 import { parseUnit } from '../../etcd/unit/parse-unit.js'
 import { inputsFromUnit } from '../../etcd/unit/read-unit.js'
@@ -25,7 +25,10 @@ export const hasOtherPlaces = (unitText: string, layout: Layout): boolean => {
 }
 
 /** Checks whether a service has our unit, and is not about to get other places or another name. */
-export const staysOurs = ({ layout, ownLayout }: Desired, { units, serviceName }: FoundService): boolean => {
+export const staysOurs = (
+  { layout, ownLayout }: Desired,
+  { units, serviceName }: DiscoveredService,
+): boolean => {
   const text = units[0]?.unitText ?? ''
   return (
     isOurUnit(text) && !(ownLayout && (serviceName !== layout.serviceName || hasOtherPlaces(text, layout)))

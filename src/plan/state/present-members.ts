@@ -1,12 +1,12 @@
 /** Reads what the members have now, in the terms of the inputs. */
-import { type Desired, type Inherited, isGiven, type KeptInput } from '../../cluster/desired.js'
+import { type Desired, type InheritedSettings, isGiven, type KeptInput } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { toolPath } from '../../cluster/places.js'
+import { toolPath } from '../../cluster/paths.js'
 import { judgeFlag } from '../../etcd/flags/check-flag.js'
 import { redactValue } from '../../etcd/settings/hidden.js'
 import type { Setting } from '../../etcd/settings/settings.js'
 import { foreignSettings } from '../../etcd/unit/foreign-start.js'
-import { inheritedIn, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
+import { inheritedFromUnit, inheritFrom, inputsFromUnit, type UnitInputs } from '../../etcd/unit/read-unit.js'
 import { isOurUnit } from '../../etcd/unit/unit.js'
 import { type AdoptedMember, isAdopted, startOf } from './adopted.js'
 import { unitTextOf } from './current-member.js'
@@ -15,7 +15,7 @@ import { unitTextOf } from './current-member.js'
 export interface PresentUnit extends UnitInputs {
   readonly isOurs: boolean
   /** Undefined if this action has set the member up. */
-  readonly inherited: Inherited | undefined
+  readonly inherited: InheritedSettings | undefined
 }
 
 /** A member with such a unit. */
@@ -46,7 +46,7 @@ export const maybeSecret = ({ name, value }: Pick<Setting, 'name' | 'value'>): b
 
 /** Reads from a unit the inputs that it was written for; undefined unless this action wrote it. */
 export const describeOurUnit = (text: string): PresentUnit | undefined =>
-  isOurUnit(text) ? { ...inputsFromUnit(text), isOurs: true, inherited: inheritedIn(text) } : undefined
+  isOurUnit(text) ? { ...inputsFromUnit(text), isOurs: true, inherited: inheritedFromUnit(text) } : undefined
 
 const memberFromOurUnit = (host: HostObserved, text: string): Present | undefined => {
   const unit = describeOurUnit(text)

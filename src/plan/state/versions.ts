@@ -1,6 +1,6 @@
 /** Which etcd version a member runs or has installed. */
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { type ClusterObserved, hasDowngradeNote, type Observed } from '../../cluster/observed.js'
+import { type ClusterObserved, hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
 
 /** Returns the version that a member reports, X.Y.Z, or else the one that is installed. */
 export const servedVersion = (host: HostObserved, cluster: ClusterObserved | undefined): string =>
@@ -16,7 +16,8 @@ export const servedVersions = ({
 
 /** Checks whether a run or a person has enabled a downgrade, and has not ended it. */
 export const isDowngradeEnabled = ({ hosts, cluster }: Observed): boolean =>
-  hasDowngradeNote(hosts) || cluster?.statuses?.some(({ downgradeTo }) => downgradeTo !== undefined) === true
+  hasDowngradeMarker(hosts) ||
+  cluster?.statuses?.some(({ downgradeTo }) => downgradeTo !== undefined) === true
 
 /** Returns the version of the host's etcd binary; empty if the process runs a different binary. */
 export const installedVersion = ({ binaries, process }: HostObserved): string => {

@@ -10,12 +10,12 @@ import type { Member } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import {
   type ClusterObserved,
-  hasDowngradeNote,
+  hasDowngradeMarker,
   type MemberStatus,
   type Observed,
   type UpgradeFacts,
 } from '../../cluster/observed.js'
-import { tlsFilePaths, folderOf, overridePaths } from '../../cluster/places.js'
+import { tlsFilePaths, parentOf, overridePaths } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { sameMembers } from '../../cluster/status/raft-members.js'
 import { minorOf } from '../../cluster/version.js'
@@ -66,7 +66,7 @@ export const observedAfter = (observed: ReachableCluster, step: StepWork): Obser
   const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step)
   // The marker files of a downgrade stay until all members run the same minor release.
   const isHalfWay =
-    hasDowngradeNote(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
+    hasDowngradeMarker(observed.hosts) && new Set(statuses?.map(({ version }) => minorOf(version))).size > 1
   const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true as const } : host))
   const switchesOff = step.stages.some(
     (stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated),
@@ -398,7 +398,7 @@ export const withDropIn = (host: AdoptedMember, { settled: unitText, config }: P
   const { adopted, service } = host
   const paths = overridePaths(adopted.layout)
   const files = { dropIn: unitText, ...(config !== undefined && { config }) }
-  const { argv = [] } = startAfterDropIn(startOf(host), folderOf(paths.dropIn), files)
+  const { argv = [] } = startAfterDropIn(startOf(host), parentOf(paths.dropIn), files)
   const override = {
     unitText,
     ...(config !== undefined && { config: { path: paths.config, lines: config } }),

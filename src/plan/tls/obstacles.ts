@@ -1,11 +1,11 @@
-/** Finds what keeps another tool's cluster from getting TLS while it serves. */
+/** Reports what prevents an adopted cluster from getting TLS without downtime. */
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { lastFlag } from '../../cluster/desired.js'
-import type { PlacedFile } from '../../cluster/facts/files.js'
+import type { FileAtPath } from '../../cluster/facts/files.js'
 import type { Member } from '../../cluster/member.js'
 import {
   listensOnlyPlain,
-  namesUsersByCertificate,
+  hasClientCertAuth,
   servesPlainClients,
   servesWithAutoTls,
 } from '../../etcd/settings/tls.js'
@@ -15,31 +15,32 @@ import { isCertificateValidFor } from '../members/copy-model.js'
 import { addedTlsFiles, startFlagsOf } from '../state/added-tls.js'
 import type { AdoptedMember } from '../state/adopted.js'
 
-/** Reports TLS settings of the other tool that plain HTTP has kept without effect, and that would do harm. */
+/** Reports adopted TLS settings that have no effect with plain HTTP, but would cause failures with TLS. */
 const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): readonly HostFinding[] => {
   const settings = startFlagsOf(host)
   const { files, adopted } = host
-  const hasTheirs = (port: 'client' | 'peer', flag: string): boolean =>
+  const hasUnusedCertificate = (port: 'client' | 'peer', flag: string): boolean =>
     listensOnlyPlain(settings, port) &&
     !['', addedTlsFiles(host).serverCertificate].includes(lastFlag(settings, flag) ?? '')
-  // A single member on loopback gets its peers at its own address.
+  // A single member on loopback will serve peers at its host's address.
   const asPeer = isLocalUrl(member.peerUrl) ? member : { ...member, address: peerAddressOf(member) }
   // `names` marks a certificate that an earlier step of the run will have issued.
-  const fits = (file: PlacedFile | undefined, holder: Member, caPem: string): boolean =>
+  const isValid = (file: FileAtPath | undefined, holder: Member, caPem: string): boolean =>
     file !== undefined && ('names' in file || isCertificateValidFor(holder, file.text, caPem, now))
-  const fitsPeers = adopted.peerCaPem !== '' && fits(files.peerCertificate, asPeer, adopted.peerCaPem)
+  const isValidForPeers =
+    adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem)
   const removeOrRenew = (prefix: string): string =>
     `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`
   return [
-    ...when(hasTheirs('peer', 'peer-cert-file') && !fitsPeers, {
+    ...when(hasUnusedCertificate('peer', 'peer-cert-file') && !isValidForPeers, {
       what: `a certificate for peers that is not valid for ${asPeer.address} under a CA in --peer-trusted-ca-file`,
       next: removeOrRenew('peer-'),
     }),
-    ...when(hasTheirs('client', 'cert-file') && !fits(files.serverCertificate, member, ''), {
+    ...when(hasUnusedCertificate('client', 'cert-file') && !isValid(files.serverCertificate, member, ''), {
       what: `a certificate for clients that is not valid for ${member.address}`,
       next: removeOrRenew(''),
     }),
-    ...when(listensOnlyPlain(settings, 'client') && namesUsersByCertificate(settings), {
+    ...when(listensOnlyPlain(settings, 'client') && hasClientCertAuth(settings), {
       what: "--client-cert-auth, which beside plain HTTP lets anybody act under the member's name",
       next: 'remove --client-cert-auth from its settings, and run the restart operation',
     }),
@@ -50,7 +51,7 @@ const unusedSettingFindings = (member: Member, host: AdoptedMember, now: Date): 
   }))
 }
 
-/** Reports the settings of a member that leave no way to TLS with a CA while it serves. */
+/** Reports the settings of a member that prevent a migration to TLS with a CA without downtime. */
 export const tlsObstacles = (member: Member, host: AdoptedMember, now: Date): readonly HostFinding[] => {
   const settings = startFlagsOf(host)
   return [

@@ -36,7 +36,7 @@ const hostsToSecure = ({ tls, members }: Desired, observed: Observed): readonly 
     .filter((host) => managerOf(host) === 'other-tool')
 
 /** Returns the steps that `tls` asks for and some member has not taken yet, in order. */
-export const openTlsSteps = (desired: Desired, observed: Observed): readonly TlsStep[] =>
+export const pendingTlsSteps = (desired: Desired, observed: Observed): readonly TlsStep[] =>
   TLS_STEPS.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) =>
     hostsToSecure(desired, observed).some((host) => lacksTlsStep(startFlagsOf(host), step)),
   )
@@ -53,13 +53,16 @@ export const refusalOfTls = (desired: Desired, observed: Observed, now: Date): P
         ),
       ),
     ),
-    ...when(desired.givenLayout?.caDir !== undefined && openTlsSteps(desired, observed).includes('listen'), {
-      kind: 'tls-with-ca-dir',
-      about: aboutInput('ca-dir'),
-      problem: 'selects the TLS files for querying adopted members, but these members have none yet',
-      next: 'leave it out',
-      advice: { set: { 'ca-dir': '' } },
-    }),
+    ...when(
+      desired.givenLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'),
+      {
+        kind: 'tls-with-ca-dir',
+        about: aboutInput('ca-dir'),
+        problem: 'selects the TLS files for querying adopted members, but these members have none yet',
+        next: 'leave it out',
+        advice: { set: { 'ca-dir': '' } },
+      },
+    ),
   ])
 
 const PURPOSES: Readonly<Record<TlsStep, string>> = {
@@ -85,22 +88,22 @@ const effectsOnClients = (desired: TargetState, host: AdoptedMember): readonly s
   ]
 }
 
-/** Returns a member with the URLs that it has after a step. Its client port has TLS before the last. */
+/** Returns a member with its advertised URLs after a step. Its client port accepts TLS before `close`. */
 const memberAfter = (step: TlsStep, member: Member): Member => ({
   ...member,
   ...(step === 'peers' && { peerUrl: withScheme(member.peerUrl, 'https') }),
   ...(step === 'close' && { clientUrl: withScheme(member.clientUrl, 'https') }),
 })
 
-/** Plans or refuses one step, for a cluster that is as `reached` asks in everything else. */
+/** Plans or refuses one TLS step. Apart from TLS, the cluster must already match `current`. */
 export const planTlsStep = (
-  reached: TargetState,
+  current: TargetState,
   observed: Observed,
   step: TlsStep,
   now: Date,
 ): { readonly plan: Plan; readonly desired: TargetState } => {
-  const members = reached.members.map((member) => memberAfter(step, member))
-  const desired = { ...reached, members, tlsStep: step }
+  const members = current.members.map((member) => memberAfter(step, member))
+  const desired = { ...current, members, tlsStep: step }
   const moved = findMovedMembers(desired, observed)
   const plan = planChange(desired, withNewAddresses(observed, moved), { now, moved })
   if (plan.kind === 'blocked') return { plan, desired }
@@ -113,14 +116,14 @@ export const planTlsStep = (
 }
 
 /**
- * Checks whether members must get TLS in their current layout, which `current` has, before they get this
- * action's. False if that layout would be refused afterwards anyway.
+ * Checks whether members must get TLS in their present layout (`current`) before they get etcd-deploy's.
+ * Returns false if the new layout would be refused afterwards anyway.
  */
 export const needsTlsBeforeLayout = (current: Desired, observed: Observed): boolean => {
   const { members, tls } = current
   const { members: listed = [], statuses = [] } = observed.cluster ?? {}
   return (
-    openTlsSteps(current, observed).length > 0 &&
+    pendingTlsSteps(current, observed).length > 0 &&
     listed.length === members.length &&
     members.every(({ peerUrl }) => listed.some((row) => hasPeerAddress(row, peerUrl))) &&
     new Set(statuses.map(({ version }) => version)).size === 1 &&
@@ -129,21 +132,20 @@ export const needsTlsBeforeLayout = (current: Desired, observed: Observed): bool
 }
 
 /**
- * Returns the inputs as the observation after a step toward TLS will complete them: with the members' new
- * URLs or, for `layout: own`, the new settings that the members inherit. After any other step, the inputs are
- * returned unchanged.
+ * Predicts the inputs as the next observation will complete them after a TLS step: with the members' new URLs
+ * or, for `layout: own`, with their new inherited settings. Other steps leave the inputs unchanged.
  */
-export const inputsAfterTlsStep = (asked: Desired, target: TargetState, forecast: Observed): Desired => {
-  if (target.tlsStep === undefined) return asked
-  if (!asked.ownLayout) {
+export const inputsAfterTlsStep = (requested: Desired, target: TargetState, forecast: Observed): Desired => {
+  if (target.tlsStep === undefined) return requested
+  if (!requested.ownLayout) {
     const after = (member: Member) => target.members.find(({ name }) => name === member.name) ?? member
-    return { ...asked, members: asked.members.map(after) }
+    return { ...requested, members: requested.members.map(after) }
   }
-  const { inherited, ...etcd } = asked.etcd
-  return { ...asked, etcd: fillUnsetInputs({ ...asked, etcd }, forecast).etcd }
+  const { inherited, ...etcd } = requested.etcd
+  return { ...requested, etcd: fillUnsetInputs({ ...requested, etcd }, forecast).etcd }
 }
 
-/** Returns a note if `tls: both` meets a cluster without plain HTTP, where it may be meant as a way back. */
+/** Returns a note if `tls: both` is set for a TLS-only cluster, where the user may expect plain HTTP back. */
 export const tlsNotes = ({ operation, tls }: Desired, { hosts, cluster }: Observed): readonly string[] =>
   when(
     operation === 'deploy' &&

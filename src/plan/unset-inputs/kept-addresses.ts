@@ -4,7 +4,7 @@ import {
   detoursTo,
   EVERY_ADDRESS,
   LOOPBACK,
-  standInAddress,
+  substituteAddress,
   withAddress,
 } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
@@ -48,7 +48,7 @@ export const withWayToListeners = (member: Member, settings: Pick<Settings, 'url
   const { detours, ...direct } = member
   const bound = socketsIn(settings?.urls('listen-client-urls').join() ?? '')
   const bindsAddress = bound.some(({ address }) => address === member.address)
-  return bindsAddress && standInAddress(member) === EVERY_ADDRESS ? direct : member
+  return bindsAddress && substituteAddress(member) === EVERY_ADDRESS ? direct : member
 }
 
 const [CLIENT_URLS, PEER_URLS] = ['advertise-client-urls', 'initial-advertise-peer-urls']
@@ -82,7 +82,7 @@ const withAddressesOfUnit = (given: Member, { address, name, words }: PresentUni
 
 /** Returns the ways to a member that work both before and after its restart with `next`. */
 const detoursDuringChange = (now: Addressing, next: Addressing): Pick<Member, 'detours'> => {
-  const [from, to] = [standInAddress(now), standInAddress(next)]
+  const [from, to] = [substituteAddress(now), substituteAddress(next)]
   const viaLoopback = { to: now.address, via: LOOPBACK }
   if (now.address !== next.address)
     return from === undefined

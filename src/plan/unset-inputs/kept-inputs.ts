@@ -11,7 +11,7 @@ import {
 } from '../../cluster/desired.js'
 import { bareHost, defaultMemberName, type Member, urlHostname, hasPeerUrl } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { USUAL_PEER_PORT } from '../../cluster/places.js'
+import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { METRICS_PORT, metricsPorts } from '../../etcd/flags/flags.js'
 import { freePlaces } from '../other-etcds/neighbours.js'
 import {
@@ -36,7 +36,7 @@ export const fillUnsetInputs = (asked: Desired, observed: Observed): Desired => 
   const addressed = withKeptAddresses(asked, units, present.length > 0 ? observed.cluster : undefined)
   const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present)
   const isTakenOver = present.some(({ isOurs }) => !isOurs)
-  const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== USUAL_PEER_PORT)
+  const free = freePlaces(located, observed.hosts, isTakenOver && located.etcd.peerPort !== DEFAULT_PEER_PORT)
   const certificates = keptCertificates(addressed, observed, present)
   return {
     ...located,

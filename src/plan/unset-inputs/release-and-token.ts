@@ -4,8 +4,8 @@
  */
 import type { Desired, EtcdFlag } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { hasDowngradeNote, type Observed } from '../../cluster/observed.js'
-import { toolPath } from '../../cluster/places.js'
+import { hasDowngradeMarker, type Observed } from '../../cluster/observed.js'
+import { toolPath } from '../../cluster/paths.js'
 import type { TargetState, TargetRelease } from '../../cluster/target.js'
 import { compareMinors, lowestVersion } from '../../cluster/version.js'
 import { whyFlagUnknown, judgeFlag } from '../../etcd/flags/check-flag.js'
@@ -159,7 +159,7 @@ export const releaseOfCluster = (desired: Desired, { hosts, cluster }: Observed)
     })
   })
   const newest = [...versions].sort(compareMinors).at(-1) ?? ''
-  if (findings.length > 0 && newest !== '' && hasDowngradeNote(hosts)) {
+  if (findings.length > 0 && newest !== '' && hasDowngradeMarker(hosts)) {
     const logLine = `version is not set, and an earlier run did not finish a downgrade: all members get etcd ${newest}`
     return { ok: true, release: { ...desired.release, version: newest }, logLine }
   }

@@ -1,17 +1,17 @@
-/** What clients can do with their certificates under authentication. Plans and `health` share it. */
+/** Checks what clients can do with their certificates under authentication, for plans and for `health`. */
 import { ROOT } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { when } from '../findings.js'
 import type { Finding } from '../plan.js'
-import { type ClusterAuth, ownNames } from './client-auth.js'
-import { judgeLentNames } from './gateway-identity.js'
+import { type ClusterAuth, deployUserNames } from './client-auth.js'
+import { checkGatewayImpersonation } from './gateway-identity.js'
 
 /** Reports clients that would get more access than their user has, and certificates that have no user. */
 export const checkClientAccess = (
   desired: Desired,
   auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
-  const { findings, warnings } = judgeLentNames(desired, auth)
+  const { findings, warnings } = checkGatewayImpersonation(desired, auth)
   return { findings, warnings: [...warnings, ...missingUserWarnings(desired, auth)] }
 }
 
@@ -20,7 +20,12 @@ const missingUserWarnings = (
   { authConfigs, seen, endsOn }: ClusterAuth,
 ): readonly string[] => {
   const { users = [], certificates } = desired
-  const known = [ROOT, ...ownNames(desired, authConfigs), ...users.map(({ name }) => name), ...seen.names]
+  const known = [
+    ROOT,
+    ...deployUserNames(desired, authConfigs),
+    ...users.map(({ name }) => name),
+    ...seen.names,
+  ]
   const missing = (certificates.clients ?? []).filter(({ name }) => endsOn && !known.includes(name))
   const readsNames = authConfigs.some((authConfig) => authConfig.readsNames)
   const byCertificate = missing.filter(({ usesPassword }) => readsNames && !usesPassword)

@@ -1,4 +1,4 @@
-/** How etcd knows the action once authentication is on, and what would lock it or a declared user out. */
+/** Determines the user that etcd-deploy logs in as, and what would lock out that user or a declared one. */
 import { commonNameOf } from '../../cluster/auth/access.js'
 import { ROOT, type UsersSeen, showName } from '../../cluster/auth/users.js'
 import { type Desired, desiredFor, type EtcdFlag, lastFlag } from '../../cluster/desired.js'
@@ -15,20 +15,20 @@ import type { UserChange } from '../stages/users.js'
 import { hostOf } from '../state/hosts.js'
 import type { WantedUser } from './difference.js'
 
-/** How one member tells who a client is. */
+/** How one member identifies its clients. */
 export interface ClientAuthConfig {
   readonly member: string
-  /** It is asked over TLS, and known to take the common name (CN) of a certificate as the user. */
+  /** The member is queried over TLS, and is known to take a certificate's common name (CN) as the user. */
   readonly readsNames: boolean
-  /** The user that it takes its own host's etcdctl for, without a password; empty if none, or unknown. */
+  /** The user that etcdctl on the member's host logs in as without a password. Empty if none or unknown. */
   readonly ownName: string
-  /** The name with which its JSON gateway connects to it; empty if that is off, or names do not count. */
+  /** The CN that the JSON gateway presents to the member. Empty if the gateway is off or CNs are ignored. */
   readonly servedName: string
-  /** The addresses at which it serves clients without TLS. */
+  /** The addresses at which the member serves clients without TLS. */
   readonly plainAt: readonly string[]
-  /** These names are in a certificate which this run has yet to issue. */
+  /** The user names come from a certificate that this run has yet to issue. */
   readonly isNew: boolean
-  /** It issues JWT tokens to clients with a password. */
+  /** The member issues JWT tokens to clients with a password. */
   readonly usesJwt?: boolean
 }
 
@@ -39,8 +39,8 @@ const servesGateway = (flags: readonly EtcdFlag[]): boolean =>
   isOnValue(lastFlag(flags, 'enable-grpc-gateway') || 'true')
 
 /**
- * Describes a running member as far as client certificates depend on it. `name` is the CN that it serves.
- * If its `flags` are unknown, the gateway and certificate logins are assumed to be enabled.
+ * Returns the authentication settings of a running member whose server certificate has the CN `name`. If its
+ * `flags` are unknown, the gateway and certificate logins are assumed to be enabled.
  */
 export const authConfigOfRunningMember = (
   member: string,
@@ -52,7 +52,7 @@ export const authConfigOfRunningMember = (
   return { member, readsNames, ownName: '', servedName, plainAt: [], isNew: false }
 }
 
-/** The forecast of a restarted process has no variables, so those of its unit fill in. */
+/** The forecast of a restarted process has no environment, so the variables of its unit are used. */
 const effectiveFlags = (host: HostObserved): readonly EtcdFlag[] =>
   host.environment?.process
     ? (serviceSettings(host)?.known ?? [])
@@ -63,14 +63,14 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
   desired.members.map((member) => {
     const host = hostOf(observed, member)
     const { adopted, files } = host
-    const isTheirs = adopted !== undefined || host.runBy !== undefined
-    const flags = isTheirs ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
-    const countsNames = !adopted || hasCertificateLogin(flags)
-    const readsNames = member.clientUrl.startsWith('https:') && countsNames
+    const isForeign = adopted !== undefined || host.runBy !== undefined
+    const flags = isForeign ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
+    const checksCommonNames = !adopted || hasCertificateLogin(flags)
+    const readsNames = member.clientUrl.startsWith('https:') && checksCommonNames
     const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
-    // A forecast marks the certificates that it foresees. Those of other tools keep their subject, and
-    // their first ones have `subject`.
-    const isNew = !isTheirs && (file === undefined || 'names' in file || !host.hasMemberData)
+    // In a forecast, a certificate that is yet to be issued has `names`. An adopted member's certificate
+    // keeps its subject when it is renewed, and has `subject` if it is the member's first.
+    const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData)
     const isKnown = readsNames && (isNew || !observed.users?.withOtherPair.includes(member.name))
     const nameIn = (one: typeof file): string =>
       isNew || (one && 'subject' in one)
@@ -80,7 +80,7 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
       member: member.name,
       readsNames,
       ownName: isKnown ? nameIn(file) : '',
-      servedName: countsNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
+      servedName: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
       plainAt: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
         when(isPlain, address),
       ),
@@ -89,8 +89,8 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
     }
   })
 
-/** Returns the names by which etcd knows the action. */
-export const ownNames = (
+/** Returns the etcd users that etcd-deploy logs in as. */
+export const deployUserNames = (
   { etcdUser }: Desired,
   authConfigs: readonly ClientAuthConfig[],
 ): readonly string[] =>
@@ -104,15 +104,15 @@ export const neededUsers = (
   authConfigs: readonly ClientAuthConfig[],
 ): readonly WantedUser[] => {
   const { users = [], etcdUser } = desired
-  const own = ownNames(desired, authConfigs)
-  return [...new Set([ROOT, ...own])]
+  const deployUsers = deployUserNames(desired, authConfigs)
+  return [...new Set([ROOT, ...deployUsers])]
     .filter((name) => !users.some((user) => user.name === name))
     .map((name) => ({
       name,
       usesPassword: name === etcdUser,
       isRoot: true,
       grants: [],
-      neededAs: !own.includes(name)
+      neededAs: !deployUsers.includes(name)
         ? 'etcd requires it'
         : `this action logs in as it, with ${name === etcdUser ? 'etcd-password' : "the members' certificates"}`,
     }))
@@ -130,30 +130,30 @@ export interface ClusterAuth {
 export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly Finding[] => {
   const { authConfigs, seen, endsOn, changes } = auth
   const { users = [], etcdUser } = desired
-  const own = ownNames(desired, authConfigs)
+  const deployUsers = deployUserNames(desired, authConfigs)
   const membersWith = (test: (authConfig: ClientAuthConfig) => boolean) =>
     authConfigs.filter(test).map(({ member }) => member)
-  const [nameless, deaf] = [
+  const [withoutEtcdctlUser, withoutCertificateLogin] = [
     membersWith(({ ownName }) => ownName === ''),
     membersWith((authConfig) => !authConfig.readsNames),
   ]
   const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name)
   return [
-    ...when(endsOn && !seen.isOn && etcdUser === undefined && nameless.length > 0, {
+    ...when(endsOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
       kind: 'no-login-of-action',
-      about: aboutMembers(...nameless),
+      about: aboutMembers(...withoutEtcdctlUser),
       problem: 'would not identify this action by a certificate, so authentication would lock it out',
       next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
     }),
-    ...when(endsOn && byCertificate.length > 0 && deaf.length > 0, {
+    ...when(endsOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
       kind: 'certificates-name-nobody',
-      about: aboutMembers(...deaf),
+      about: aboutMembers(...withoutCertificateLogin),
       problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
       next: 'give each of them login: password in users, and a line in user-passwords; or, once the members serve only TLS, add --client-cert-auth=true to etcd-args',
       setsFlags: ['client-cert-auth'],
     }),
     ...users.flatMap(({ name, isRoot }) =>
-      when(own.includes(name) && !isRoot, {
+      when(deployUsers.includes(name) && !isRoot, {
         kind: 'user-is-the-action',
         about: aboutInput('users'),
         problem: `takes the role root from ${name}, the name (CN) in the members' certificates, as which this action logs in`,
@@ -161,7 +161,7 @@ export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly F
       }),
     ),
     ...changes.flatMap(({ user, account }) =>
-      when(seen.isOn && account === 'replace' && [ROOT, ...own].includes(user), {
+      when(seen.isOn && account === 'replace' && [ROOT, ...deployUsers].includes(user), {
         kind: 'user-takes-no-password',
         about: aboutInput('users'),
         problem: `asks for a password for ${user}, which was added without one, and cannot be added again while authentication is on`,
@@ -172,7 +172,7 @@ export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly F
   ]
 }
 
-/** Reports a new name in the members' certificates that lacks the role root. Users are set up only later. */
+/** Reports a new CN in the members' certificates that lacks the role root. Users are set up later. */
 const newNameFindings = (
   authConfigs: readonly ClientAuthConfig[],
   { users }: UsersSeen,

@@ -1,8 +1,8 @@
-/** How a user differs from what it must be, and what removes the difference. */
+/** Compares an etcd user with its declaration, and computes the changes that it needs. */
 import {
   type DeclaredUser,
-  describeRights,
-  includesRight,
+  describePermissions,
+  grantsAccess,
   type Permission,
   permissionOf,
   roleOfUser,
@@ -17,45 +17,46 @@ import type { UserChange } from '../stages/users.js'
 
 /** A user that must exist. */
 export interface WantedUser extends DeclaredUser {
-  /** Why it is needed although `users` does not list it. Such a user loses no role. */
+  /** Why the user is needed although `users` does not list it. Such a user loses no role. */
   readonly neededAs?: string
 }
 
-export interface UsersQuestion {
+export interface UsersContext {
   readonly seen: UsersSeen
   /** Authentication is disabled now, and is enabled after the changes. */
-  readonly switchesOn: boolean
+  readonly enablesAuth: boolean
   readonly etcdUser: string | undefined
 }
 
 const rangeKey = ({ from, to }: Permission): string => JSON.stringify([from, to])
 
-/** Returns one text for all sets of permissions that allow reading and writing in the same ranges. */
-const essenceOf = (permissions: readonly Permission[]): string =>
+/** Returns a string that is equal for all sets of permissions that read and write the same ranges. */
+const canonicalPermissions = (permissions: readonly Permission[]): string =>
   (['read', 'write'] as const)
-    .map((right) => [...new Set(permissions.filter((one) => includesRight(one, right)).map(rangeKey))].sort())
+    .map((right) => [...new Set(permissions.filter((one) => grantsAccess(one, right)).map(rangeKey))].sort())
     .join('\n')
 
-type RightsChange = Pick<UserChange, 'addsRole' | 'grants' | 'revokes' | 'gains' | 'loses'>
+type PermissionChange = Pick<UserChange, 'addsRole' | 'grants' | 'revokes' | 'gains' | 'loses'>
 
-const SAME_RIGHTS: RightsChange = { grants: [], revokes: [], gains: [], loses: [] }
+const NO_PERMISSION_CHANGE: PermissionChange = { grants: [], revokes: [], gains: [], loses: [] }
 
 /**
- * Returns the change that gives a user exactly its declared permissions; undefined if the roles that the user
- * `has` already give them. Roles other than the action's own are never edited, because other users may have
- * them.
+ * Returns the change that gives a user exactly its declared permissions, or undefined if its current roles
+ * already give them. Only the role that etcd-deploy creates for the user is edited, because other users may
+ * share other roles.
  */
-const rightsChange = (
+const permissionChange = (
   user: WantedUser,
-  has: readonly string[],
+  currentRoles: readonly string[],
   seen: UsersSeen,
-): RightsChange | undefined => {
-  if (user.isRoot) return has.includes(ROOT) ? undefined : { ...SAME_RIGHTS, gains: [ROOT] }
+): PermissionChange | undefined => {
+  if (user.isRoot) return currentRoles.includes(ROOT) ? undefined : { ...NO_PERMISSION_CHANGE, gains: [ROOT] }
   const wanted = user.grants.map(permissionOf)
-  const present = permissionsOfRoles(has, seen)
-  if (!has.includes(ROOT) && essenceOf(present) === essenceOf(wanted)) return undefined
-  const own = roleOfUser(user.name)
-  const stored = seen.roles.find(({ name }) => name === own)?.permissions
+  const present = permissionsOfRoles(currentRoles, seen)
+  if (!currentRoles.includes(ROOT) && canonicalPermissions(present) === canonicalPermissions(wanted))
+    return undefined
+  const ownRole = roleOfUser(user.name)
+  const stored = seen.roles.find(({ name }) => name === ownRole)?.permissions
   const isStored = (one: Permission): boolean =>
     stored?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) === true
   const ranges = new Set(wanted.map(rangeKey))
@@ -63,21 +64,21 @@ const rightsChange = (
     ...(stored === undefined && { addsRole: true }),
     grants: user.grants.filter((grant) => !isStored(permissionOf(grant))),
     revokes: (stored ?? []).filter((one) => !ranges.has(rangeKey(one))),
-    gains: has.includes(own) ? [] : [own],
-    loses: has.filter((role) => role !== own),
+    gains: currentRoles.includes(ownRole) ? [] : [ownRole],
+    loses: currentRoles.filter((role) => role !== ownRole),
   }
 }
 
-/** Returns what is done about the password of a user that exists, and why; undefined if nothing is. */
+/** Returns the password change that an existing user needs, with its reason, or undefined. */
 const passwordChange = (
   { name, usesPassword }: WantedUser,
   { password }: UserSeen,
-  { seen, switchesOn, etcdUser }: UsersQuestion,
+  { seen, enablesAuth, etcdUser }: UsersContext,
 ): readonly ['password' | 'replace', string] | undefined => {
   if (!usesPassword) return undefined
-  // etcd ignores a new password for a user that was added without one, and does not say which users were.
-  // Nobody has a token yet, so it does no harm to add the user again.
-  if (switchesOn)
+  // etcd ignores a new password for a user that was added without one, and does not report which users were.
+  // No client has a token yet, so it is safe to add the user again.
+  if (enablesAuth)
     return ['replace', 'its password is set, because etcd cannot compare it while authentication is off']
   if (!seen.isOn || password === 'same' || name === etcdUser) return undefined
   if (password === 'none')
@@ -100,8 +101,8 @@ const uncoveredBy = (
     (['read', 'write'] as const).flatMap((right) => {
       const isKept =
         isRoot ||
-        grants.some((grant) => includesRight(grant, right) && containsRange(permissionOf(grant), held))
-      return when(includesRight(held, right) && !isKept, { ...held, right })
+        grants.some((grant) => grantsAccess(grant, right) && containsRange(permissionOf(grant), held))
+      return when(grantsAccess(held, right) && !isKept, { ...held, right })
     }),
   )
 
@@ -110,15 +111,17 @@ const permissionsOfRoles = (names: readonly string[], { roles }: UsersSeen): rea
 
 /** Checks whether a user can now read keys, through any of its roles, that it will not be able to read. */
 export const losesReadAccess = (user: DeclaredUser, seen: UsersSeen): boolean => {
-  const has = seen.users.find(({ name }) => name === user.name)?.roles ?? []
-  const held = has.includes(ROOT) ? [{ ...ALL_KEYS, right: 'read' } as const] : permissionsOfRoles(has, seen)
+  const currentRoles = seen.users.find(({ name }) => name === user.name)?.roles ?? []
+  const held = currentRoles.includes(ROOT)
+    ? [{ ...ALL_KEYS, right: 'read' } as const]
+    : permissionsOfRoles(currentRoles, seen)
   return uncoveredBy(user, held).some(({ right }) => right === 'read')
 }
 
 /** The description includes every permission and role that the user loses. */
-const describeRightsChange = (
+const describePermissionChange = (
   user: WantedUser,
-  { revokes, loses }: RightsChange,
+  { revokes, loses }: PermissionChange,
   seen: UsersSeen,
 ): string => {
   // A grant replaces the permission on the same range, so that one is narrowed without being revoked.
@@ -129,33 +132,33 @@ const describeRightsChange = (
     ),
     ...loses.map((role) => `the role ${showName(role)}`),
   ]
-  return `it gets ${describeRights(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`
+  return `it gets ${describePermissions(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`
 }
 
-/** Returns what makes a user what it must be; undefined if it is. */
+/** Returns the changes that the user needs, or undefined if there are none. */
 export const userChange = (
   user: WantedUser,
-  question: UsersQuestion,
+  context: UsersContext,
 ): Omit<UserChange, 'member'> | undefined => {
   const { name, usesPassword, neededAs } = user
-  const existing = question.seen.users.find((candidate) => candidate.name === name)
-  const has = existing?.roles ?? []
-  const rights = rightsChange(user, has, question.seen)
+  const existing = context.seen.users.find((candidate) => candidate.name === name)
+  const currentRoles = existing?.roles ?? []
+  const permissions = permissionChange(user, currentRoles, context.seen)
   const [account, why] = existing
-    ? (passwordChange(user, existing, question) ?? [])
+    ? (passwordChange(user, existing, context) ?? [])
     : usesPassword
       ? (['add-with-password', 'it logs in with a password'] as const)
       : (['add', 'it logs in with a certificate'] as const)
-  if (account === undefined && rights === undefined) return undefined
-  const { gains, loses, ...ofRole } = rights ?? SAME_RIGHTS
-  const kept = has.filter((role) => !loses.includes(role))
+  if (account === undefined && permissions === undefined) return undefined
+  const { gains, loses, ...roleChange } = permissions ?? NO_PERMISSION_CHANGE
+  const kept = currentRoles.filter((role) => !loses.includes(role))
   const reasons = [neededAs ?? why, ...when(neededAs !== undefined && account === 'replace', why)]
   return {
     user: name,
     ...(account && { account }),
-    ...ofRole,
+    ...roleChange,
     ...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
-    reason: [...reasons, rights && describeRightsChange(user, rights, question.seen)]
+    reason: [...reasons, permissions && describePermissionChange(user, permissions, context.seen)]
       .filter(Boolean)
       .join('; '),
   }

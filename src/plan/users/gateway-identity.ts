@@ -1,22 +1,23 @@
 /*
- * etcd's JSON gateway connects to its member with the member's own certificate. etcd ignores the name in that
- * only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). So whoever the gateway
- * lets in can act under that name: a certificate without a CN, and everybody at a listener without TLS.
+ * etcd's JSON gateway connects to its member with the member's own certificate. etcd ignores that
+ * certificate's CN only if the request has an Accept header (server/auth/store.go, AuthInfoFromTLS). Any
+ * client that the gateway admits can therefore impersonate that user: a client whose certificate has no CN,
+ * and every client of a listener without TLS.
  */
 import { isLoopbackAddress } from '../../cluster/addresses.js'
 import { ROOT, showName } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { when } from '../findings.js'
 import { aboutInput, type Finding } from '../plan.js'
-import { type ClusterAuth, ownNames } from './client-auth.js'
+import { type ClusterAuth, deployUserNames } from './client-auth.js'
 
-const remedyForLentNames = (
+const adviceOnImpersonation = (
   { users = [], etcdUser }: Desired,
   { seen }: ClusterAuth,
-  lent: readonly string[],
+  exposedUsers: readonly string[],
 ): string => {
-  const names = lent.map(showName).join(', ')
-  if (lent.includes(ROOT))
+  const names = exposedUsers.map(showName).join(', ')
+  if (exposedUsers.includes(ROOT))
     return 'first give the members another CN with certificate-subject, and this action etcd-user and etcd-password'
   const steps = [
     ...when(
@@ -25,13 +26,13 @@ const remedyForLentNames = (
         ? 'deploy only a further user with root: true and login: password, then make it etcd-user and etcd-password'
         : 'set etcd-user to root, and etcd-password to the password that you want root to have',
     ),
-    ...when(lent.includes(etcdUser ?? ''), 'set etcd-user to a different user'),
+    ...when(exposedUsers.includes(etcdUser ?? ''), 'set etcd-user to a different user'),
     ...when(
-      users.some(({ name }) => lent.includes(name)),
+      users.some(({ name }) => exposedUsers.includes(name)),
       `take ${names} out of users`,
     ),
     ...when(
-      lent.some((name) => seen.names.includes(name)),
+      exposedUsers.some((name) => seen.names.includes(name)),
       `delete ${names} with etcdctl user delete`,
     ),
   ]
@@ -39,63 +40,65 @@ const remedyForLentNames = (
 }
 
 /**
- * Checks a cluster in which the members' name is a user that others can borrow. A run that would expose that
- * name to the network, or issue a certificate that can use it, gets a finding. A run that finds the name
- * already exposed, or exposes it only on loopback, gets a warning.
+ * Checks whether clients can impersonate the user in the members' certificates. A run is refused if it would
+ * expose that user to the network, or issue a certificate that can impersonate it. The run gets a warning if
+ * the user is already exposed, or would be exposed only on loopback.
  */
-export const judgeLentNames = (
+export const checkGatewayImpersonation = (
   desired: Desired,
   auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
   const { authConfigs, seen, endsOn, changes } = auth
   const { users = [], certificates } = desired
   const isUser = (name: string): boolean =>
-    ownNames(desired, authConfigs).includes(name) ||
+    deployUserNames(desired, authConfigs).includes(name) ||
     users.some((user) => user.name === name) ||
     seen.users.some((user) => user.name === name && user.roles.length > 0)
-  const lending = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName))
-  const plainAt = lending.flatMap((authConfig) => authConfig.plainAt)
-  // A user with the role root gains nothing, and is the way to `etcd-user` while authentication is on.
-  const limited = users.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot).map(({ name }) => name)
+  const exposing = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName))
+  const plainAt = exposing.flatMap((authConfig) => authConfig.plainAt)
+  // A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
+  const nonRootPasswordUsers = users
+    .filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
+    .map(({ name }) => name)
   const hasRoot = (name: string): boolean =>
     users.find((user) => user.name === name)?.isRoot ??
     seen.users.some((user) => user.name === name && user.roles.includes(ROOT))
   const issued = (certificates.clients ?? []).filter(
     ({ name, usesPassword }) => usesPassword && !hasRoot(name),
   )
-  const hasNameless = limited.length > 0 || issued.length > 0
+  const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || issued.length > 0
   const isPlainOnNetwork = !plainAt.every(isLoopbackAddress)
   const who = [
-    ...when(hasNameless, 'has a certificate without a name (CN), as clients with a password do'),
+    ...when(hasClientsWithoutCn, 'has a certificate without a name (CN), as clients with a password do'),
     ...when(plainAt.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
   ]
-  if (lending.length === 0 || who.length === 0) return { findings: [], warnings: [] }
-  const lent = [...new Set(lending.map(({ servedName }) => servedName))]
-  const problem = `whoever ${who.join(', or ')}, can act as the members' user ${lent.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
-  const next = remedyForLentNames(desired, auth, lent)
+  if (exposing.length === 0 || who.length === 0) return { findings: [], warnings: [] }
+  const exposedUsers = [...new Set(exposing.map(({ servedName }) => servedName))]
+  const problem = `whoever ${who.join(', or ')}, can act as the members' user ${exposedUsers.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
+  const next = adviceOnImpersonation(desired, auth, exposedUsers)
   if (seen.isOn && issued.length > 0) {
     const names = issued.map(({ name }) => name).join(', ')
     const finding = {
       kind: 'members-name-lent' as const,
       about: aboutInput('client-certificates'),
-      problem: `the certificate for ${names} would have no common name (CN), so etcd's JSON gateway would let it act as the members' user ${lent.map(showName).join(', ')} without a password`,
+      problem: `the certificate for ${names} would have no common name (CN), so etcd's JSON gateway would let it act as the members' user ${exposedUsers.map(showName).join(', ')} without a password`,
       next: `remove ${names} from client-certificates until you have done this: ${next}`,
     }
     return { findings: [finding], warnings: [] }
   }
-  const opens = seen.isOn
+  const isNewlyExposed = seen.isOn
     ? changes.some(
         ({ user, account }) =>
-          limited.includes(user) && (account === 'add-with-password' || account === 'replace'),
+          nonRootPasswordUsers.includes(user) && (account === 'add-with-password' || account === 'replace'),
       )
-    : hasNameless || isPlainOnNetwork
+    : hasClientsWithoutCn || isPlainOnNetwork
   return {
-    findings: when(opens, {
+    findings: when(isNewlyExposed, {
       kind: 'members-name-lent',
       about: aboutInput(seen.isOn ? 'users' : 'authentication'),
       problem: `after this run, ${problem}`,
       next,
     }),
-    warnings: when(!opens, `${problem}; ${next}`),
+    warnings: when(!isNewlyExposed, `${problem}; ${next}`),
   }
 }

@@ -1,5 +1,5 @@
 /** Plans `users` and `authentication`. They come last, when every member has its final settings. */
-import { hasNamelessClients, managesUsers, ROOT, type UsersSeen } from '../../cluster/auth/users.js'
+import { hasClientsWithoutCn, managesUsers, ROOT, type UsersSeen } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { listSample, NO_KEYS, prefixRange, sampleWithKey } from '../../cluster/keys/keys.js'
 import { clusterNamed, type Observed } from '../../cluster/observed.js'
@@ -32,28 +32,28 @@ import {
   authConfigsOf,
   lockOutFindings,
   neededUsers,
-  ownNames,
+  deployUserNames,
 } from './client-auth.js'
 import { jwtEffects, openWatchWarnings } from './connected-clients.js'
 import { userChange } from './difference.js'
 
 /**
- * Plans to disable authentication if an earlier run enabled it and did not verify the logins, whatever the
- * inputs ask for now. Returns undefined if no run did that, or if the members must be brought back first.
+ * Plans to disable authentication if an earlier run enabled it and did not verify the logins, regardless of
+ * the inputs. Returns undefined if no run did that, or if the members must be started first.
  */
-export const planUnprovenSwitch = (observed: Observed): Plan | undefined => {
+export const planAuthenticationRollback = (observed: Observed): Plan | undefined => {
   const { hosts, cluster, silent = [] } = observed
-  const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
+  const unverified = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
     if (unprovenSwitch === undefined) return []
     const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId
     const what = isOutdated ? 'it was set for another cluster' : 'an earlier run enabled it'
     return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` }
   })
   const answers = cluster !== undefined || silent.some(({ reason }) => authenticationRefusal(reason))
-  if (unproven.length === 0 || !answers) return undefined
+  if (unverified.length === 0 || !answers) return undefined
   return {
     kind: 'ready',
-    stages: [{ kind: 'revert-authentication', items: unproven }],
+    stages: [{ kind: 'revert-authentication', items: unverified }],
     summary: 'disable authentication, which an earlier run enabled but did not verify',
     clusterId: cluster?.clusterId,
     units: [],
@@ -64,13 +64,13 @@ export const planUnprovenSwitch = (observed: Observed): Plan | undefined => {
 const NO_USERS: UsersSeen = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] }
 
 /**
- * The checks apply whenever authentication is enabled, whichever inputs are set. If that is unknown, only a
- * certificate without a CN has to wait for them, because issuing it cannot be rolled back.
+ * The checks apply whenever authentication is enabled, whichever inputs are set. If its state is unknown,
+ * they apply only to a request for a certificate without a CN, because issuing one cannot be rolled back.
  */
 const needsUserChecks = (desired: Desired, { cluster, users, usersUnread }: Observed): boolean =>
   managesUsers(desired) ||
   users?.isOn === true ||
-  (hasNamelessClients(desired) && (cluster === undefined || usersUnread !== undefined))
+  (hasClientsWithoutCn(desired) && (cluster === undefined || usersUnread !== undefined))
 
 /**
  * Adds the work on users to the step that would end a run. That work becomes part of a bootstrap, or of a
@@ -101,12 +101,12 @@ type UsersPlan = Required<Pick<StepPlan, 'stages' | 'summary' | 'notes' | 'warni
 const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed): ReadyPlan => {
   const joined = (list: 'notes' | 'warnings' | 'clientEffects') =>
     work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] }
-  const said = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') }
-  if (work.stages.length === 0) return said
+  const withRemarks = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') }
+  if (work.stages.length === 0) return withRemarks
   const isNew = ({ kind }: UsersPlan['stages'][number]): boolean =>
     !plan.stages.some((own) => own.kind === kind)
   return {
-    ...said,
+    ...withRemarks,
     stages: [...plan.stages, ...work.stages.filter(isNew)],
     ...(plan.stages.length === 0
       ? { summary: `change ${clusterNamed(cluster?.clusterId)}: ${work.summary}`, brief: work.summary }
@@ -114,16 +114,16 @@ const withUsersWork = (plan: ReadyPlan, work: UsersPlan, { cluster }: Observed):
   }
 }
 
-/** Before it, members could end up with different data once authentication is on (etcd issue 14571). */
-const FIRST_SOUND_RELEASE = '3.5.6'
+/** In earlier releases, the members' data can diverge once authentication is on (etcd issue 14571). */
+const FIRST_SAFE_RELEASE = '3.5.6'
 
-/** Plans the work on users in a cluster whose members are as `desired` says, or refuses it. */
+/** Plans or refuses the changes to users. The members must already match `desired`. */
 const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPlan => {
   const seen = observed.users
   if (seen === undefined) return refusalOfUnreadUsers(observed)
   const authConfigs = authConfigsOf(desired, observed)
   const endsOn = desired.authentication ?? seen.isOn
-  const work = usersWorkOf(desired, observed, { seen, authConfigs })
+  const work = computeUsersWork(desired, observed, { seen, authConfigs })
   const { changes, switches } = work
   // Between the stages of an upgrade, some members run an older release than the requested one.
   const running = observed.cluster?.statuses?.map((status) => status.version) ?? []
@@ -133,13 +133,13 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const access = checkClientAccess(desired, auth)
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
-    ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SOUND_RELEASE], version), {
+    ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SAFE_RELEASE], version), {
       kind: 'release-before-users',
       about: aboutInput('version'),
       problem: `the members of etcd ${version} can end up with different data once authentication is on`,
-      next: `set version to ${FIRST_SOUND_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
+      next: `set version to ${FIRST_SAFE_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
     }),
-    ...missingProgramFindings(observed, work),
+    ...missingBinaryFindings(observed, work),
     ...lockOutFindings(desired, auth),
     ...access.findings,
   ]
@@ -167,8 +167,8 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   }
 }
 
-/** Reports a host that cannot run the timer, or try the logins on its member. */
-const missingProgramFindings = (
+/** Reports a host that cannot run the rollback timer, or cannot test the logins on its member. */
+const missingBinaryFindings = (
   { hosts }: Observed,
   { switches = [], logins = [] }: UsersWork,
 ): readonly Finding[] =>
@@ -201,25 +201,25 @@ const refusalOfUnreadUsers = (observed: Observed): BlockedPlan => {
   })
 }
 
-interface UsersNow {
+interface CurrentUsers {
   readonly seen: UsersSeen
   readonly authConfigs: readonly ClientAuthConfig[]
 }
 
-/** All changes go through the first member, which also gets the timer. */
-const usersWorkOf = (
+/** All changes go through the first member, whose host also runs the rollback timer. */
+const computeUsersWork = (
   desired: Desired,
   { hosts }: Observed,
-  { seen, authConfigs }: UsersNow,
+  { seen, authConfigs }: CurrentUsers,
 ): Required<Omit<UsersWork, 'unproven'>> => {
   const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired
   const member = members[0]!.name
-  const switchesOn = endsOn && !seen.isOn
-  const changes = [...(switchesOn ? neededUsers(desired, authConfigs) : []), ...users].flatMap((user) => {
-    const change = userChange(user, { seen, switchesOn, etcdUser })
+  const enablesAuth = endsOn && !seen.isOn
+  const changes = [...(enablesAuth ? neededUsers(desired, authConfigs) : []), ...users].flatMap((user) => {
+    const change = userChange(user, { seen, enablesAuth, etcdUser })
     return change ? { member, ...change } : []
   })
-  const isOwed = managesUsers(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers)
+  const hasUnverifiedLogins = managesUsers(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers)
   const who = [...users.map(({ name }) => name), 'this action'].join(', ')
   const reason = `${who}: each has its declared permissions, and no more`
   return {
@@ -232,7 +232,7 @@ const usersWorkOf = (
         : 'users and roles stay, and apply again when it is enabled',
     }),
     logins:
-      endsOn && (switchesOn || changes.length > 0 || isOwed)
+      endsOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
         ? members.map(({ name }) => ({ member: name, reason }))
         : [],
   }
@@ -250,11 +250,11 @@ const summariseUsersWork = ({ changes = [], switches = [] }: UsersWork): string 
 
 const remarksOnUsers = (
   desired: Desired,
-  { seen, authConfigs }: UsersNow,
+  { seen, authConfigs }: CurrentUsers,
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
   const { users = [], authentication: endsOn = seen.isOn } = desired
-  const switchesOn = endsOn && !seen.isOn
-  const known = [ROOT, ...ownNames(desired, authConfigs), ...users.map(({ name }) => name)]
+  const enablesAuth = endsOn && !seen.isOn
+  const known = [ROOT, ...deployUserNames(desired, authConfigs), ...users.map(({ name }) => name)]
   const others = seen.names.filter((name) => !known.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
   const uncompared = withPassword.filter((name) => seen.names.includes(name))
@@ -276,21 +276,21 @@ const remarksOnUsers = (
     ],
     warnings: [
       ...when(
-        switchesOn,
+        enablesAuth,
         'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared',
       ),
       ...when(
-        switchesOn && authConfigs.some(({ readsNames }) => readsNames),
+        enablesAuth && authConfigs.some(({ readsNames }) => readsNames),
         'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first',
       ),
       // etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
       // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
       ...when(
-        switchesOn && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames),
+        enablesAuth && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames),
         'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first',
       ),
       ...when(
-        switchesOn && withPassword.length > 0,
+        enablesAuth && withPassword.length > 0,
         'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
       ),
       ...when(
@@ -299,7 +299,7 @@ const remarksOnUsers = (
       ),
     ],
     clientEffects: when(
-      switchesOn,
+      enablesAuth,
       'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once',
     ),
   }

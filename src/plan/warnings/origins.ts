@@ -1,5 +1,5 @@
 /** Finds the inputs whose values make a deploy change something, and says where each was set. */
-import { unusualAddresses } from '../../cluster/addresses.js'
+import { nonDefaultAddresses } from '../../cluster/addresses.js'
 import { type Desired, isGiven, KEPT_INPUTS, type KeptInput } from '../../cluster/desired.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -68,7 +68,7 @@ const inputsThatDiffer = (asked: Desired, observed: Observed): readonly string[]
   )
   const isOtherListen = presentMembers(asked, hosts).some(({ host, words }) =>
     asked.members.some(
-      (one) => one.name === host.member && unusualAddresses(one).listen?.join() !== words.listen?.join(),
+      (one) => one.name === host.member && nonDefaultAddresses(one).listen?.join() !== words.listen?.join(),
     ),
   )
   return [

@@ -2,7 +2,7 @@ import {
   CLUSTER_CONDITIONS,
   MEMBER_CONDITIONS,
   type PhaseSpan,
-  type RollPhase,
+  type RolloutPhase,
 } from '../../cluster/roll/phase.js'
 import { raisedAlarms } from '../../health/advice.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -11,9 +11,9 @@ import { block, list, type Piece, table } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
 
 interface Check {
-  readonly phase: RollPhase
-  /** The phases before it whose time counts too. */
-  readonly after?: readonly RollPhase[]
+  readonly phase: RolloutPhase
+  /** The earlier phases whose time is included. */
+  readonly after?: readonly RolloutPhase[]
   readonly title: string
 }
 
@@ -47,14 +47,14 @@ const CONDITIONS: Piece = {
 /** Renders the checks around each member's change and those of the verdict: folded, unless one failed. */
 export const checksSection = ({ phases = [], verdict }: Outcome): readonly Piece[] => {
   const failed = phases.filter((span) => !span.ok && span.verdict?.ok === false)
-  const ofMembers = [
+  const memberPieces = [
     ...memberChecksTable(phases),
     ...(failed.length === 0 ? [] : [list(failed.map(explainFailedCheck))]),
   ]
   const pieces = [
-    ...ofMembers,
+    ...memberPieces,
     ...(verdict === undefined ? [] : [verdictChecksTable(verdict)]),
-    ...(ofMembers.length === 0 ? [] : [CONDITIONS]),
+    ...(memberPieces.length === 0 ? [] : [CONDITIONS]),
   ]
   return failed.length > 0 || verdict?.healthy === false
     ? [block('### Checks'), ...pieces]

@@ -1,4 +1,4 @@
-import { isPlanOnly, judgesHealth } from '../../cluster/operations.js'
+import { isPlanOnly, checksHealth } from '../../cluster/operations.js'
 import { isDowngrade } from '../../cluster/version.js'
 import { planKind } from '../../plan/plan-kind.js'
 import { allStages } from '../../plan/plan.js'
@@ -51,8 +51,8 @@ const downtimeLine = (outcome: Outcome): readonly Piece[] =>
 /** Plans and backups pass without a health check. */
 const statusIcon = ({ operation, healthy, failure, cancelled, diagnosis }: Outcome): string => {
   if (cancelled) return '🛑'
-  if (failure !== undefined || (!healthy && judgesHealth(operation))) return '❌'
-  // A diagnosis passes whatever it finds.
+  if (failure !== undefined || (!healthy && checksHealth(operation))) return '❌'
+  // `diagnose` succeeds even if it finds problems.
   return diagnosis?.findings.length ? '⚠️' : '✅'
 }
 
@@ -78,7 +78,7 @@ const describeProgress = ({ operation, changed, roll }: Outcome): string => {
   ].join(', ')
 }
 
-/** Returns "3.5.33 → 3.6.15, 3 of 3 endpoints healthy" if a roll brought all to one new version. */
+/** Returns "3.5.33 → 3.6.15, 3 of 3 endpoints healthy" if all members got the same new version. */
 const describeVersionChange = (outcome: Outcome): string | undefined => {
   const { before = [], verdict, roll } = outcome
   const to = verdict?.version ?? ''

@@ -1,10 +1,10 @@
 import {
   isRestartOperation,
-  judgesHealth,
+  checksHealth,
   operationAndMode,
   type RestartOperation,
 } from '../../cluster/operations.js'
-import type { MemberSeen } from '../../cluster/roll/phase.js'
+import type { MemberObserved } from '../../cluster/roll/phase.js'
 import { inMebibytes } from '../../cluster/sizes.js'
 import { hasServedRead, latencyOverhead, upperBoundNotes } from '../../health/latency.js'
 import type { EndpointHealth } from '../../health/verdict.js'
@@ -73,11 +73,11 @@ const tableByMember = (outcome: Outcome, columns: Columns): readonly Piece[] => 
  */
 const latestMemberStates = ({ operation, verdict, lastSeen, before = [] }: Outcome): readonly MemberRow[] => {
   if (verdict !== undefined && verdict.endpoints.length > 0) return verdict.endpoints.map(rowFromVerdict)
-  if (lastSeen !== undefined) return lastSeen.map(rowFromLastView)
+  if (lastSeen !== undefined) return lastSeen.map(rowFromLastObservation)
   return before.map(({ member, version, isLeader }) => ({
     name: member,
     version,
-    health: judgesHealth(operation) ? 'not checked at the end' : '',
+    health: checksHealth(operation) ? 'not checked at the end' : '',
     role: isLeader ? 'leader' : 'follower',
   }))
 }
@@ -104,7 +104,7 @@ const readLatencyCell = (seen: EndpointHealth): string => {
   return `${latencyOverhead(latencyMethod) ? '≤ ' : ''}${latencyMs.toFixed(1)} ms`
 }
 
-const rowFromLastView = ({ member, version, isLeader, ready, state }: MemberSeen): MemberRow => ({
+const rowFromLastObservation = ({ member, version, isLeader, ready, state }: MemberObserved): MemberRow => ({
   name: member,
   version,
   health: ready
@@ -140,7 +140,7 @@ const describeRestart = (
   return roll ? `not ${operation}ed` : `planned: ${operation}`
 }
 
-/** Describes what the run did to a member. Of a change that never began, only a restart is named. */
+/** Describes what the run did to a member. If nothing was changed, only a planned restart is listed. */
 const describeChange = (outcome: Outcome, name: string): string => {
   const { plan, roll, defragmented = [], changed, failure } = outcome
   const { operation } = operationAndMode(outcome.operation)

@@ -4,35 +4,35 @@ import type { BlockedPlan } from '../../plan/plan.js'
 import { count } from '../../text.js'
 import { codeBlock, escapeMarkdown, list, table, block, type Piece } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
-import { effectsOnClients, type Gates, planOverview, stepsToShow } from '../overview.js'
+import { effectsOnClients, type GateSettings, planOverview, stepsToShow } from '../overview.js'
 import {
-  type Answer,
+  type OverviewItem,
   foldHousekeeping,
   type StageLine,
   mergeFileChanges,
   type ShownFile,
   obstaclesOf,
   describeImpact,
-  type ReadyShown,
+  type ShownReadyPlan,
   mergeSentences,
   stageLines,
   allMemberNames,
-} from '../steps.js'
+} from '../plan-steps.js'
 
 /** The most files whose changes are shown. */
 const MAX_FILES = 40
 /** A single diff of at most this many lines is shown unfolded. */
 const SHORT_DIFF = 30
 
-/** Renders the first screen of a run that only plans, and has passed. Warnings follow it. */
+/** Renders the overview of a successful plan operation. Warnings follow it. */
 export const planOverviewSection = (outcome: Outcome): readonly Piece[] => {
   const plan = planToReview(outcome)
   return plan === undefined ? [] : overview(plan, outcome.recorded?.desired)
 }
 
 /**
- * Renders the plan: its steps and how to apply it if a run that only plans has passed, else all of it folded;
- * a blocked plan as its obstacles. Renders nothing for a refusal, which is shown with the failure.
+ * Renders the plan. A successful plan operation shows its steps and how to apply them. Other operations show
+ * the plan folded. A blocked plan shows its obstacles, unless the failure section already has them.
  */
 export const planSection = (outcome: Outcome): readonly Piece[] => {
   const { plan, changed, failure } = outcome
@@ -43,7 +43,7 @@ export const planSection = (outcome: Outcome): readonly Piece[] => {
     const heading = when(plan.stages.length > 0, block('### Changes'))
     return [...heading, ...allStepDetails(plan), ...howToApplySection(outcome)]
   }
-  // After a failure it is not known here how far the steps came, so they are not called changes.
+  // After a failure, it is unknown which steps were applied, so the title does not call them changes.
   const title = changed && failure === undefined ? 'What changed' : 'Plan'
   if (plan.stages.length === 0) return [block(`**Plan:** ${escapeMarkdown(plan.summary)}`)]
   const steps = plan.steps ? ` (${count(plan.steps.length, 'step')})` : ''
@@ -51,7 +51,7 @@ export const planSection = (outcome: Outcome): readonly Piece[] => {
   return [{ title: summary, pieces: [...overview(plan), ...allStepDetails(plan)] }]
 }
 
-const planToReview = ({ plan, operation, failure }: Outcome): ReadyShown | undefined =>
+const planToReview = ({ plan, operation, failure }: Outcome): ShownReadyPlan | undefined =>
   plan?.kind === 'ready' && isPlanOnly(operation) && failure === undefined ? plan : undefined
 
 /** Returns the blocked plan if it is the reason why the run failed. */
@@ -64,23 +64,23 @@ export const obstacleTable = (plan: BlockedPlan): readonly Piece[] =>
     obstaclesOf(plan).map(({ who, problem, next }) => [who, problem, next]),
   )
 
-const overview = (plan: ReadyShown, gates?: Gates): readonly Piece[] => [
-  ...answerList(planOverview(plan, gates)),
+const overview = (plan: ShownReadyPlan, gates?: GateSettings): readonly Piece[] => [
+  ...overviewList(planOverview(plan, gates)),
   ...titledList('What clients will notice', effectsOnClients(plan)),
 ]
 
-const allStepDetails = (plan: ReadyShown): readonly Piece[] =>
+const allStepDetails = (plan: ShownReadyPlan): readonly Piece[] =>
   stepsToShow(plan).flatMap((step, index) => [
     ...(plan.steps === undefined
       ? []
       : [
           block(`#### Step ${index + 1}: ${escapeMarkdown(step.summary)}`),
-          ...answerList(describeImpact(step)),
+          ...overviewList(describeImpact(step)),
         ]),
     ...stepDetails(step),
   ])
 
-const stepDetails = ({ stages, notes = [], files = [] }: ReadyShown): readonly Piece[] => {
+const stepDetails = ({ stages, notes = [], files = [] }: ShownReadyPlan): readonly Piece[] => {
   const { changes, housekeeping } = foldHousekeeping(stageLines(stages))
   return [
     ...stageTable(changes),
@@ -96,7 +96,7 @@ const stageTable = (lines: readonly StageLine[]): readonly Piece[] =>
     lines.map(({ mark, title, reason }) => [mark, title, reason]),
   )
 
-const answerList = (answers: readonly Answer[]): readonly Piece[] =>
+const overviewList = (answers: readonly OverviewItem[]): readonly Piece[] =>
   when(
     answers.length > 0,
     block(...answers.map(({ about, text }) => `- **${escapeMarkdown(about)}:** ${escapeMarkdown(text)}`)),

@@ -1,5 +1,5 @@
-import { judgesHealth } from '../../cluster/operations.js'
-import type { PhaseSpan, RollPhase } from '../../cluster/roll/phase.js'
+import { checksHealth } from '../../cluster/operations.js'
+import type { PhaseSpan, RolloutPhase } from '../../cluster/roll/phase.js'
 import { formatDuration } from '../../time/format.js'
 import { mermaidDiagram, type Piece, mermaidLabel } from '../markdown.js'
 import type { Outcome } from '../outcome.js'
@@ -8,7 +8,7 @@ import type { Outcome } from '../outcome.js'
 const MAX_BARS = 110
 
 /** Labels for phases whose own name would mean little to a reader. */
-const PHASE_LABELS: Readonly<Partial<Record<RollPhase, string>>> = {
+const PHASE_LABELS: Readonly<Partial<Record<RolloutPhase, string>>> = {
   'earlier run': 'finish earlier run',
   gate: 'check before',
   'before-member': 'before-member hook',
@@ -54,7 +54,7 @@ interface Bar {
  * order of their change. The JSON report has every phase.
  */
 export const timelineSection = ({ operation, changed, timings, phases = [] }: Outcome): readonly Piece[] => {
-  if (!changed || !judgesHealth(operation)) return []
+  if (!changed || !checksHealth(operation)) return []
   const parts = timings.map(({ label, from, ms, ok }): Bar => ({
     section: 'Run',
     label,

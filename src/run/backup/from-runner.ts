@@ -25,7 +25,7 @@ import {
   type BackupAtEndpoints,
   endpointsWithData,
   planBackupFromEndpoints,
-  seenAtEndpoints,
+  evaluateEndpoints,
   sourceEndpoint,
 } from '../../plan/data/backup-endpoints.js'
 import { agreeingMajority } from '../../plan/data/backup.js'
@@ -67,7 +67,7 @@ const observeEndpoints = async (
 ): Promise<BackupAtEndpoints> => {
   const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] }
   const answers = await probeHealth(probe)
-  const first = seenAtEndpoints(answers, desired.health.expectClusterId)
+  const first = evaluateEndpoints(answers, desired.health.expectClusterId)
   const { endpoint } = sourceEndpoint(first) ?? {}
   if (endpoint === undefined || first.cluster.clusterId === '') return first
   const denial = await probeRootAccess(run, endpoint)

@@ -1,6 +1,6 @@
 /** Runs the authentication checks of a plan for `health`, which issues client certificates without one. */
 import { commonNameOf } from '../../cluster/auth/access.js'
-import { hasNamelessClients } from '../../cluster/auth/users.js'
+import { hasClientsWithoutCn } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
 import { etcdctlCall } from '../../etcd/api/etcdctl.js'
 import { knownSettings } from '../../etcd/settings/settings.js'
@@ -98,7 +98,7 @@ const requireSafeAccess = (desired: Desired, access: ClientAccess): readonly str
   if (access === undefined) return []
   if ('unread' in access) {
     return when(
-      hasNamelessClients(desired),
+      hasClientsWithoutCn(desired),
       `could not check whether a certificate without a CN bypasses authentication, because etcd's users cannot be read: ${access.unread}; before you hand the certificate out, run plan with the same client-certificates`,
     )
   }

@@ -1,4 +1,4 @@
-import type { ClientAsked } from '../../cluster/desired.js'
+import type { RequestedClient } from '../../cluster/desired.js'
 import { Failure } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { clientSubject } from '../../pki/issue.js'
@@ -36,7 +36,7 @@ interface Trusted {
 /** Issues and writes one client's files. Throws Failure and writes nothing if a member would reject them. */
 const issueClientFiles = async (
   run: Run,
-  { name, folder, usesPassword }: ClientAsked,
+  { name, folder, usesPassword }: RequestedClient,
   { memberCas, trusted }: Trusted,
 ): Promise<void> => {
   const { key } = run.inputs.desired.certificates

@@ -5,8 +5,8 @@ import {
   ALLOWED_CN,
   clientsNamed,
   commonNameIn,
-  PASSES_FOR_MEMBER,
-  singlesOut,
+  IMPERSONATES_MEMBER,
+  admitsNameExplicitly,
 } from '../../etcd/settings/peer-names.js'
 import { runningSettings } from '../../etcd/settings/settings.js'
 import { Failure } from '../../failure.js'
@@ -28,7 +28,7 @@ const namesakesOn = async (site: Site, clients: Clients) => {
   const allowed = runningSettings({ ...facts, ...(config && { config }) })?.value(ALLOWED_CN) ?? ''
   return clientsNamed(clients, [commonNameInPem(found ?? facts.pems.certificate)]).map(({ name }) => ({
     name,
-    isLimited: singlesOut(allowed, name),
+    isLimited: admitsNameExplicitly(allowed, name),
   }))
 }
 
@@ -46,7 +46,7 @@ export const judgeClientNames = async (
   if (refused) {
     throw new Failure({
       what: 'cannot issue a client certificate',
-      why: `${refused.name} ${PASSES_FOR_MEMBER}`,
+      why: `${refused.name} ${IMPERSONATES_MEMBER}`,
       state: 'nothing was written',
       next: 'give the client another name in client-certificates',
       kinds: ['client-named-like-members'],

@@ -1,5 +1,5 @@
 import { isPlainUrl } from '../../cluster/member.js'
-import { tlsFilePaths } from '../../cluster/places.js'
+import { tlsFilePaths } from '../../cluster/paths.js'
 import { readPublicFile } from '../../host/files.js'
 import type { Site } from '../../host/site.js'
 import { issueClientCertificate } from '../../pki/issue.js'

@@ -1,6 +1,6 @@
 /** Reports when the members' certificates expire, from the files on their hosts. */
 import type { HostObserved } from '../../cluster/observed-host.js'
-import { type Discovery, type MemberPems, tlsFilePaths } from '../../cluster/places.js'
+import { type Discovery, type MemberPems, tlsFilePaths } from '../../cluster/paths.js'
 import { certificateDaysLeft, expiryProblem } from '../../health/certificate-expiry.js'
 import { readPublicFile } from '../../host/files.js'
 import { checkMemberFiles } from '../../host/find-etcds.js'

@@ -7,7 +7,7 @@ import { type ClientsSeen, readConnectedClients } from '../../host/network.js'
 import type { Site } from '../../host/site.js'
 import { memberSites } from '../../observe/gateway.js'
 import { allStages, type ReadyPlan, stepsIn } from '../../plan/plan.js'
-import { openTlsSteps } from '../../plan/tls/steps.js'
+import { pendingTlsSteps } from '../../plan/tls/steps.js'
 import type { Run } from '../run.js'
 
 /** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
@@ -18,7 +18,7 @@ export const unknownAboutClients = (
 ): string | undefined => {
   if (stepsIn(plan).some(({ caStep }) => caStep !== undefined))
     return 'etcd does not report which CA they use'
-  if (openTlsSteps(inputs.desired, observed).includes('close'))
+  if (pendingTlsSteps(inputs.desired, observed).includes('close'))
     return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
   const switchesOn = allStages(plan).some(
     (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),

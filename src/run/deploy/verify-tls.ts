@@ -1,7 +1,7 @@
 /**
  * Inspects the members at the end of a deploy with `tls`, to check that they serve what that input asks for.
  */
-import { isLoopbackAddress, throughDetours } from '../../cluster/addresses.js'
+import { isLoopbackAddress, applyDetours } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../../cluster/member.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -17,7 +17,7 @@ import { ofMember } from '../../message.js'
 import { askEndpoint, STATUS } from '../../observe/ask.js'
 import { memberSites } from '../../observe/gateway.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import { mergeSentences } from '../../report/steps.js'
+import { mergeSentences } from '../../report/plan-steps.js'
 import type { Run } from '../run.js'
 
 /** What was seen of one member, in clauses. */
@@ -48,7 +48,7 @@ const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserve
 
 /** Tries plain HTTP at each of the sockets, from the member's own host. */
 const seePlainHttpEnded = async (site: Site, sockets: readonly Socket[]): Promise<TlsSeen> => {
-  const ways = sockets.map(({ address, port }) => ({ address: throughDetours(site.detours, address), port }))
+  const ways = sockets.map(({ address, port }) => ({ address: applyDetours(site.detours, address), port }))
   const answers = await askWithoutTls(site, ways)
   const where = (answer: string): readonly string[] =>
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)

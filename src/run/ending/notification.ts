@@ -1,6 +1,6 @@
 /** Turns the outcome of a run into the comment or issue that `notify` asks for. */
 import { createHash } from 'node:crypto'
-import { isOperationWord, isPlanOnly, operationAndMode, operationWord } from '../../cluster/operations.js'
+import { isOperationName, isPlanOnly, operationAndMode, operationName } from '../../cluster/operations.js'
 import type { Notification } from '../../forge/notify.js'
 import { hasQuorum } from '../../health/quorum.js'
 import { isOnlyMaintenance } from '../../health/rules/maintenance.js'
@@ -43,8 +43,8 @@ export const clusterNames = ({ read, cluster, file }: GivenInputs): readonly [st
 const describeTarget = (inputs: GivenInputs) => {
   const { read } = inputs
   const [kind, given] = [read('notify'), read('operation')]
-  const word = isOperationWord(given)
-    ? operationWord(operationAndMode(given, read('restore-keys') !== ''))
+  const word = isOperationName(given)
+    ? operationName(operationAndMode(given, read('restore-keys') !== ''))
     : ''
   const isComment = kind === 'comment' && (word === '' || isPlanOnly(word))
   if (read('github-token') === '' || (kind !== 'issue' && !isComment)) return undefined

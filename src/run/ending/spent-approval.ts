@@ -1,5 +1,5 @@
 /** A run that fails after part of its work leaves a plan that its `expect-plan` no longer approves. */
-import { type Operation, operationWord } from '../../cluster/operations.js'
+import { type Operation, operationName } from '../../cluster/operations.js'
 import { type AdvisedRun, Failure } from '../../failure.js'
 import { PLAN_NOT_APPROVED, planAgain } from '../../plan/blocked.js'
 import type { StageKind } from '../../plan/stage.js'
@@ -25,7 +25,7 @@ const isApprovalSpent = (
 /** Replaces a run of `operation`, which would repeat the digest, with its plan. */
 const planInstead = (operation: Operation, advised: AdvisedRun): AdvisedRun =>
   (advised.set?.['operation'] ?? operation) === operation
-    ? { ...advised, set: { ...advised.set, operation: operationWord({ operation, mode: 'plan' }) } }
+    ? { ...advised, set: { ...advised.set, operation: operationName({ operation, mode: 'plan' }) } }
     : advised
 
 export const NEW_PULL_REQUEST =

@@ -4,7 +4,7 @@
  */
 import { Failure, NOTHING_CHANGED } from '../../failure.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
-import { foldHousekeeping, stageLines } from '../../report/steps.js'
+import { foldHousekeeping, stageLines } from '../../report/plan-steps.js'
 import type { Progress } from '../run.js'
 
 type Work = Pick<Progress, 'begunStages' | 'undone'>

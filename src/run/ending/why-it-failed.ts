@@ -3,7 +3,7 @@
 
 import { groupBy } from '../../cluster/group-by.js'
 import { hasPeerUrl, quorumOf } from '../../cluster/member.js'
-import { logDirectory, unitName } from '../../cluster/places.js'
+import { logDirectory, unitName } from '../../cluster/paths.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { exitReasonInJournal, type ExitReason } from '../../etcd/exit-reason.js'
 import { redactWords } from '../../etcd/settings/hidden.js'

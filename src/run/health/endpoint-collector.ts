@@ -1,5 +1,5 @@
 import { isPlainUrl } from '../../cluster/member.js'
-import type { MemberPems } from '../../cluster/places.js'
+import type { MemberPems } from '../../cluster/paths.js'
 import type { MemberSignals } from '../../health/signals.js'
 import type { Run } from '../run.js'
 import type { RunnerTools } from '../runner-tools.js'

@@ -1,4 +1,4 @@
-import { CANNOT_BE_JUDGED } from '../../cluster/status/answers.js'
+import { CANNOT_BE_CHECKED } from '../../cluster/status/answers.js'
 import { Failure, kindsOf, type NamedHost } from '../../failure.js'
 import {
   cannotBeJudged,
@@ -67,7 +67,7 @@ export const unhealthyFailure = (
     })
   }
   return cannotBeJudged(verdict)
-    ? failure.withFacts({ what: CANNOT_BE_JUDGED, state: 'it may still serve its own clients' })
+    ? failure.withFacts({ what: CANNOT_BE_CHECKED, state: 'it may still serve its own clients' })
     : failure
 }
 

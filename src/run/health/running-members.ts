@@ -1,7 +1,7 @@
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
-import type { Discovery, MemberPems } from '../../cluster/places.js'
+import type { Discovery, MemberPems } from '../../cluster/paths.js'
 import { waitsForHook } from '../../cluster/roll/turn.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { timeoutsInSettings } from '../../etcd/api/vital-signs.js'

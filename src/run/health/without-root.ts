@@ -1,6 +1,6 @@
 /** `health` for logins that cannot run commands as root. It asks each member's metrics port through sshd. */
 import type { Desired } from '../../cluster/desired.js'
-import { USUAL_PEER_PORT } from '../../cluster/places.js'
+import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags/flags.js'
 import { Failure, failureText, listOfProblems, type ProblemList } from '../../failure.js'
 import { healthAdvice } from '../../health/advice.js'
@@ -80,7 +80,7 @@ const requireNoNeedOfRoot = (
     'max-snapshot-age': maxSnapshotAgeMs !== undefined,
   }).flatMap(([input, isSet]) => (isSet ? input : []))
   const mayBeSecond =
-    etcd.peerPort !== USUAL_PEER_PORT || sites.some(({ layout }) => layout.serviceName !== 'etcd')
+    etcd.peerPort !== DEFAULT_PEER_PORT || sites.some(({ layout }) => layout.serviceName !== 'etcd')
   const obstacles = [
     ...inputs.map((input) => ({
       why: `the metrics port cannot answer ${input}`,

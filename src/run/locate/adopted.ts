@@ -1,9 +1,9 @@
 /** Observes a cluster that another tool has set up, for the operations that configure members. */
 import { type Desired, stayingAndLeavingMembers, withMembersReplaced } from '../../cluster/desired.js'
 import { isIpAddress, type Member } from '../../cluster/member.js'
-import type { AdoptedHost, EtcdCandidate, WantedFile } from '../../cluster/observed-host.js'
+import type { AdoptedHost, EtcdCandidate, FileToCheck } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { GivenPlaces, Discovery } from '../../cluster/places.js'
+import type { GivenPaths, Discovery } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { startSettings, startsContainer } from '../../etcd/unit/found-start.js'
 import { describePaths } from '../../host/entries.js'
@@ -25,7 +25,7 @@ import {
   withListedNames,
   withReachablePeerUrl,
 } from '../../plan/locate/places.js'
-import { pathQuestions } from '../../plan/members/model.js'
+import { pathsToObserve } from '../../plan/members/model.js'
 import { staysOurs } from '../../plan/state/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
@@ -52,7 +52,7 @@ interface ExaminedHost {
  */
 const isUnchosenEventsEtcd = (
   etcd: EtcdCandidate,
-  { serviceName, peerPort, clientPort }: GivenPlaces,
+  { serviceName, peerPort, clientPort }: GivenPaths,
 ): boolean => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
 
 /**
@@ -62,7 +62,7 @@ const isUnchosenEventsEtcd = (
 export const observeAdopted = async (
   run: DiscoveryContext,
   sessions: readonly HostSession[],
-  given: GivenPlaces,
+  given: GivenPaths,
 ): Promise<LocatedAndObserved | undefined> => {
   const members = stayingAndLeavingMembers(run.inputs.desired)
   const searched = await Promise.all(
@@ -130,7 +130,7 @@ const joinedMemberNames = (desired: Desired): string =>
  */
 const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObserved> => {
   const { desired, sites, observed } = found
-  const hosts = pathQuestions(desired, observed.hosts).map(async (questions, index) => {
+  const hosts = pathsToObserve(desired, observed.hosts).map(async (questions, index) => {
     const [host, session] = [observed.hosts[index]!, sites[index]!]
     if (questions.length === 0) return host
     const { address } = stayingAndLeavingMembers(desired)[index]!
@@ -164,7 +164,7 @@ const examineMemberOnHost = async (
     return { ...named(etcd), discovery: await discoverMember(run, session, member, container) }
   const service = await readService(session, serviceName)
   if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
-  const read = async (before: Examined, wanted: readonly WantedFile[]): Promise<Examined> => {
+  const read = async (before: Examined, wanted: readonly FileToCheck[]): Promise<Examined> => {
     const rights = etcd.running?.process ?? service.rights
     const files = wanted.length === 0 ? [] : await checkMemberFiles(session, rights, wanted, serviceName)
     return { ...before, files: [...before.files, ...files] }

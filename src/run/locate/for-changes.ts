@@ -7,7 +7,7 @@
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { GivenPlaces } from '../../cluster/places.js'
+import type { GivenPaths } from '../../cluster/paths.js'
 import { metricsPorts } from '../../etcd/flags/flags.js'
 import { readFacts } from '../../host/facts.js'
 import { type FirstPass, observeFirstPass } from '../../observe/observe.js'
@@ -43,7 +43,7 @@ export const newMemberFinder = (
 ): (() => Promise<LocatedAndObserved>) => {
   let asked = run.inputs.desired
   let last: Desired | undefined
-  let search: GivenPlaces | undefined
+  let search: GivenPaths | undefined
   const adopted = async (desired: Desired) => {
     const found = search && (await observeAdopted(runFor(run, desired), sessions, search))
     if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
@@ -110,7 +110,7 @@ const firstPassInOwnLayout = async (
  * Returns the peer port or service name to search for if this action's members run under another service name
  * or at other places than a deploy asks for; otherwise undefined.
  */
-const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPlaces | undefined => {
+const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPaths | undefined => {
   if (desired.operation !== 'deploy') return undefined
   const peerPort = peerPortOfServiceToRename(desired, hosts)
   if (peerPort !== undefined) return { peerPort }

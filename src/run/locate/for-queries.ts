@@ -6,7 +6,7 @@ import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isHealthCheck } from '../../cluster/operations.js'
-import { type Discovery, UNIT_DIR, overridePaths, USUAL_PEER_PORT } from '../../cluster/places.js'
+import { type Discovery, UNIT_DIR, overridePaths, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import type { MemberListed } from '../../cluster/status/answers.js'
 import { memberList } from '../../etcd/api/etcdctl.js'
 import { parseMemberList, toAnswer } from '../../etcd/api/replies.js'
@@ -83,7 +83,7 @@ export const findMembers = async (
   // People have copied the files of another tool's cluster to our names, and set the inputs for them.
   const hasCopies = inUnits === undefined && missing.length === 0
   const isSpelledOut = NEEDED_FILES.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '')
-  if (hasCopies && isSpelledOut && desired.etcd.peerPort === USUAL_PEER_PORT)
+  if (hasCopies && isSpelledOut && desired.etcd.peerPort === DEFAULT_PEER_PORT)
     return locatedByInputs(desired, sessions)
   return run.part('Find the members', () => searchHosts(run, sessions, hasCopies))
 }

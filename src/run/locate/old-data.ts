@@ -5,7 +5,7 @@ import { errorSentence } from '../../failure.js'
 import type { Site } from '../../host/site.js'
 import { oldDataOn } from '../../observe/old-data.js'
 import { withDestroyed } from '../../plan/data/destroy.js'
-import { oldDataPlaces } from '../../plan/data/old-data-paths.js'
+import { oldDataLocations } from '../../plan/data/old-data-paths.js'
 import { chooseCluster } from '../../plan/locate/places.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { Run } from '../run.js'
@@ -40,7 +40,7 @@ export const findOldData = async (
     const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined
     const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
     const own = choice.kind === 'found' ? choice.etcds[index] : named
-    const { serviceName, foreign, ...places } = oldDataPlaces(desired.layout, own, all)
+    const { serviceName, foreign, ...places } = oldDataLocations(desired.layout, own, all)
     const listed = await oldDataOn(session, { serviceName, folders: [...places.folders, ...folders] })
     const found = listed.map((one) =>
       foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,

@@ -3,7 +3,7 @@ import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js
 import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
 import { isRestartOperation } from '../../cluster/operations.js'
-import { type Discovery, USUAL_PEER_PORT } from '../../cluster/places.js'
+import { type Discovery, DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import {
   Failure,
   type FailureFacts,
@@ -64,7 +64,7 @@ export const searchHost = async (
 export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => {
   const peerPort = peerPortOf(model)
   // The service names the lock. A container's own name changes when it is created again.
-  const serviceName = model.serviceName ?? (peerPort === USUAL_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
+  const serviceName = model.serviceName ?? (peerPort === DEFAULT_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
   return {
     ...desired,
     layout: { ...desired.layout, serviceName },

@@ -1,10 +1,10 @@
 /**
  * Makes each member's `Site`. Outside this directory, only the planners know a layout of the whole cluster.
  */
-import { throughDetours } from '../../cluster/addresses.js'
+import { applyDetours } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { Discovery } from '../../cluster/places.js'
+import type { Discovery } from '../../cluster/paths.js'
 import { metricsUrlAt } from '../../etcd/flags/flags.js'
 import { toolkitOf } from '../../host/as-member.js'
 import type { EtcdSession, Site } from '../../host/site.js'
@@ -53,7 +53,7 @@ export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Dis
 
 /** Returns `openTcp` for a host that reaches its own member at another address than the advertised one. */
 const takingDetours = (openTcp: Site['openTcp'], detours: Site['detours']): Site['openTcp'] =>
-  detours ? (address, ...rest) => openTcp(throughDetours(detours, address), ...rest) : openTcp
+  detours ? (address, ...rest) => openTcp(applyDetours(detours, address), ...rest) : openTcp
 
 /** A path at which scripts find nothing, and nobody can put anything. */
 const NOWHERE = '/dev/null/none'

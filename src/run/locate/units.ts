@@ -1,6 +1,6 @@
 /** The first thing that every finder knows: the unit of the service that the inputs name. */
 import type { Desired, Layout } from '../../cluster/desired.js'
-import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/places.js'
+import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/paths.js'
 import { filesQuery, type MissingFiles, missingFiles } from '../../host/files.js'
 import type { Command, HostSession } from '../../ssh/port.js'
 

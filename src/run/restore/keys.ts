@@ -1,9 +1,9 @@
 /** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
 import { carryOut } from '../../apply/carry-out.js'
 import { withState } from '../../apply/context.js'
-import type { ChosenSnapshot, RestoreAsked } from '../../cluster/data/snapshots.js'
+import type { ChosenSnapshot, RestoreRequest } from '../../cluster/data/snapshots.js'
 import { describeSnapshotContents, prefixRange, widestPrefixes } from '../../cluster/keys/keys.js'
-import { prefixesInQuestion, settlePrefixes } from '../../cluster/keys/prefixes.js'
+import { candidatePrefixes, resolvePrefixes } from '../../cluster/keys/prefixes.js'
 import type { Member } from '../../cluster/member.js'
 import { NOTHING_CHANGED } from '../../failure.js'
 import { canQuery } from '../../host/as-member.js'
@@ -17,7 +17,7 @@ import {
   refusalOfWrites,
   writableMembers,
 } from '../../plan/restore/keys.js'
-import { programsToOpen } from '../../plan/restore/binaries.js'
+import { chooseBinariesForSnapshot } from '../../plan/restore/binaries.js'
 import { createApplyContext } from '../context/context.js'
 import { finalChecks } from '../deploy/final-checks.js'
 import { showPlan } from '../deploy/show-plan.js'
@@ -88,7 +88,7 @@ const withOpenSnapshot = (
   work: (scratch: ScratchMember) => Promise<void>,
 ): Promise<void> => {
   const { snapshot } = source
-  const programs = programsToOpen(run.inputs.desired, observed, site.member, snapshot)
+  const programs = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot)
   const open = (path: string): Promise<void> => {
     run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
     return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work)
@@ -107,12 +107,12 @@ const withOpenSnapshot = (
  * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
  * user.
  */
-const compareRequestedKeys = async (stores: KeyStores, asked: RestoreAsked) => {
+const compareRequestedKeys = async (stores: KeyStores, asked: RestoreRequest) => {
   const { keys, unclear = [] } = asked
-  const candidates = prefixesInQuestion(unclear)
+  const candidates = candidatePrefixes(unclear)
   const totals = await countKeysIn(stores.snapshot, candidates.map(prefixRange))
   const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
-  const { prefixes, questions } = settlePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
+  const { prefixes, questions } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
   const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), asked)
   return { questions, surveys }
 }

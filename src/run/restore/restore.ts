@@ -14,7 +14,7 @@ import {
   isRestoreUnfinished,
   lostRevisions,
   type RestoreRecord,
-  type RestoreTraces,
+  type RestoreHostFacts,
 } from '../../cluster/data/restore-record.js'
 import { unitSettings } from '../../etcd/settings/settings.js'
 import { authenticationInDatabase } from '../../etcd/storage/database.js'
@@ -32,7 +32,7 @@ import type { Finding, Plan, ReadyPlan } from '../../plan/plan.js'
 import { ownershipFindings, unchangeableFindings } from '../../plan/restore/hosts.js'
 import {
   asksForSameRestore,
-  begunRestore,
+  uncommittedRestore,
   committedRestore,
   identityFindings,
   oldClusterId,
@@ -48,7 +48,7 @@ import {
   stateBeforeRestore,
   withRestoreTarget,
 } from '../../plan/restore/restore.js'
-import { planRestOfRestore } from '../../plan/restore/resume.js'
+import { planResumedRestore } from '../../plan/restore/resume.js'
 import { membersIn } from '../../plan/stage.js'
 import { REVERSIBLE_STAGES } from '../../plan/stages/restore.js'
 import { hostOf } from '../../plan/state/hosts.js'
@@ -103,7 +103,7 @@ const readRestoreSituation = async (observe: Observation, settings: string): Pro
 const readRestoreFactsOfHost = async (
   { desired, observed }: RestoreObservation,
   site: Site,
-): Promise<RestoreTraces> => {
+): Promise<RestoreHostFacts> => {
   const { destroyed, restored, hasMemberData } = hostOf(observed, { name: site.member })
   const [traces, since, destroyedRevision, access] = await Promise.all([
     readRestoreTraces(site),
@@ -183,7 +183,7 @@ const continueRestore = async (situation: RestoreObservation, record: RestoreRec
   const { run, desired } = situation
   const { plan } = await publishAndCheckApproval(
     situation,
-    planRestOfRestore(situation, record, run.startedAt),
+    planResumedRestore(situation, record, run.startedAt),
     record,
   )
   keepRestoreForReport(run, record)
@@ -198,7 +198,7 @@ const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Pro
   const { run, sites } = seen
   refuseRestoreOnFindings(seen, ownershipFindings(seen))
   refuseRestoreOnFindings(seen, identityFindings(seen))
-  const begun = begunRestore(seen)
+  const begun = uncommittedRestore(seen)
   const pinned = begun && asksForSameRestore(seen, begun) ? begun.snapshot : undefined
   const source = await choose(sites, { ...factsForSnapshotChoice(seen), pinned })
   const token = randomBytes(16).toString('hex')
@@ -276,7 +276,7 @@ const carryOutRestore = async (
   const run = runFor(situation.run, { ...desired, health: { ...desired.health, expectClusterId } })
   const work: RestoreWork = {
     ...given,
-    hasBegun: begunRestore(situation) !== undefined,
+    hasBegun: uncommittedRestore(situation) !== undefined,
     formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
   }
   const end = finalChecks(run, { plan, observed, sites })

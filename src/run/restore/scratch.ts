@@ -1,4 +1,4 @@
-import type { Toolkit } from '../../cluster/places.js'
+import type { ClientTools } from '../../cluster/paths.js'
 import { timeForBytes } from '../../cluster/sizes.js'
 import { Failure } from '../../failure.js'
 import { describeHost } from '../../host/refusal.js'
@@ -41,7 +41,7 @@ export const withScratchMember = async <T>(
 ): Promise<T> => {
   const materials = makeMaterials(run)
   const pair = await materials.scratchPair()
-  const open = (toolkit: Toolkit): Promise<T> =>
+  const open = (toolkit: ClientTools): Promise<T> =>
     withScratchEtcd(site, { ...snapshot, toolkit, pair }, async (etcd) =>
       work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
     )
@@ -55,7 +55,7 @@ export const withScratchMember = async <T>(
 }
 
 /** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
-const installedToolkit = (site: Site): Toolkit => {
+const installedToolkit = (site: Site): ClientTools => {
   const toolkit = site.discovery?.toolkit ?? toolkitIn(site.layout.binDir)
   if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
   throw new Failure({

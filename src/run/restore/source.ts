@@ -1,15 +1,15 @@
 /** Turns `restore-from` into one verified snapshot that can be copied to any host. */
 import { withState } from '../../apply/context.js'
 import { makeSnapshotSource } from '../../apply/snapshot-source.js'
-import { setAsideFolderIn } from '../../cluster/data/old-data.js'
+import { parseOldDataDirectory } from '../../cluster/data/old-data.js'
 import {
   ageAt,
   type ChosenSnapshot,
-  type RestoreAsked,
+  type RestoreRequest,
   type SnapshotFileFacts,
   type StoredSnapshot,
 } from '../../cluster/data/snapshots.js'
-import { folderOf } from '../../cluster/places.js'
+import { parentOf } from '../../cluster/paths.js'
 import { byteOrderMismatch } from '../../etcd/storage/byte-order.js'
 import { knownMembers } from '../../etcd/storage/database.js'
 import {
@@ -22,12 +22,12 @@ import { NOTHING_CHANGED, type StateFacts } from '../../failure.js'
 import { inspectSnapshot, readStoredSnapshot, type SnapshotSource } from '../../host/stored-snapshots.js'
 import {
   chooseSnapshot,
-  factsInName,
+  parseSnapshotName,
   newestSnapshotsOfLaterClusters,
   type OwnPeers,
   refuseSnapshotOfNeighbour,
   refuseSnapshotOfSuccessor,
-  type SnapshotWanted,
+  type SnapshotSelector,
 } from '../../plan/restore/choose-snapshot.js'
 import { describeChosenSnapshot } from '../../report/snapshots.js'
 import { findSnapshotFile, openSnapshotFile, unusableSnapshotFailure } from '../../runner/snapshot-file.js'
@@ -70,7 +70,7 @@ type FoundFile = Pick<ChosenSnapshot, 'name' | 'member' | 'path' | 'release' | '
 const requireIntactSnapshot = (
   found: FoundFile,
   facts: SnapshotFileFacts,
-  { allowUnhashed }: RestoreAsked,
+  { allowUnhashed }: RestoreRequest,
 ): ChosenSnapshot => {
   const { name, member, path, release } = found
   const { sha256, size, digestMatches: hasHash } = facts
@@ -89,7 +89,7 @@ const requireIntactSnapshot = (
     hasHash,
     minor,
     release,
-    ...factsInName(name),
+    ...parseSnapshotName(name),
     ...(isBigEndianSnapshot(facts) && { isBigEndian: true }),
   }
 }
@@ -103,7 +103,7 @@ const requireSameByteOrder = (snapshot: ChosenSnapshot, { machines = [] }: Sourc
   if (why) throw unusableSnapshotFailure(snapshot.path, { why, next })
 }
 
-const sourceOnRunner = async (run: Run, asked: RestoreAsked, given: string): Promise<SnapshotSource> => {
+const sourceOnRunner = async (run: Run, asked: RestoreRequest, given: string): Promise<SnapshotSource> => {
   const path = await findSnapshotFile(given)
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
   const { name, facts, read } = await openSnapshotFile(file)
@@ -121,9 +121,9 @@ const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
  */
 const sourceInSnapshotDir = async (
   run: Run,
-  asked: RestoreAsked,
+  asked: RestoreRequest,
   sessions: readonly HostSession[],
-  wanted: SnapshotWanted,
+  wanted: SnapshotSelector,
   { clusterId, destroyedId, own }: SourceContext,
 ): Promise<SnapshotSource> => {
   const files = (await Promise.all(sessions.map((session) => storedSnapshotsOn(session, wanted.dir)))).flat()
@@ -150,12 +150,12 @@ const sourceInSnapshotDir = async (
  */
 const sourceAtHostPath = async (
   run: Run,
-  asked: RestoreAsked,
+  asked: RestoreRequest,
   sessions: readonly HostSession[],
   { path, member }: { readonly path: string; readonly member?: string | undefined },
 ): Promise<SnapshotSource> => {
   const only = member === undefined ? undefined : namedHost(run, sessions, member)
-  const folder = setAsideFolderIn(path)
+  const folder = parseOldDataDirectory(path)
   const { holder, facts, found } = await (folder === ''
     ? findByPath(run, only ? [only] : sessions, path)
     : findInOldData(run, sessions, { folder, member: only?.member }))
@@ -165,7 +165,7 @@ const sourceAtHostPath = async (
     ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
     ...found,
   }
-  const isPruned = folderOf(snapshot.path) === run.inputs.desired.snapshot.dir
+  const isPruned = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir
   const read = () => readStoredSnapshot(holder, snapshot)
   return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined)
 }
@@ -191,7 +191,7 @@ const openAndLogSnapshotSource = (
 
 const warnAboutChosenSnapshot = (
   { ci }: Run,
-  { from }: RestoreAsked,
+  { from }: RestoreRequest,
   snapshot: ChosenSnapshot,
   clusterId: string,
 ): void => {
@@ -213,7 +213,7 @@ const warnAboutChosenSnapshot = (
  */
 const warnOfUnreadHosts = (
   run: Run,
-  { from, gone }: RestoreAsked,
+  { from, gone }: RestoreRequest,
   sessions: readonly HostSession[],
 ): void => {
   const names = run.inputs.desired.members.map(({ name }) => name)
@@ -247,7 +247,7 @@ export const prepareSource = async (run: Run): Promise<ChooseSource> => {
       const clusterId = clusterMeant(context)
       const open = (): Promise<SnapshotSource> => {
         if (from.kind === 'path') return sourceAtHostPath(placed, asked, sessions, pinned ?? from)
-        if (from.kind === 'name' && setAsideFolderIn(from.name) !== '')
+        if (from.kind === 'name' && parseOldDataDirectory(from.name) !== '')
           return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name })
         const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
         return sourceInSnapshotDir(

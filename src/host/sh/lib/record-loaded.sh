@@ -32,7 +32,7 @@ comparison=$(compare_with_recorded_checksums)
     esac
     ctime=$(stat -L -c %Z -- "$file" 2>/dev/null) || continue
     # Treat a file as loaded if it changed at most two seconds after etcd started. Keep that tolerance equal
-    # to CLOCK_GRAIN_S in src/cluster/facts/loaded.ts.
+    # to CLOCK_GRAIN_S in src/cluster/facts/file-changes.ts.
     if matches_recorded_checksum "$file" || [ "$ctime" -le $((${start_epoch:-0} + 2)) ]; then checksums "$file"; fi
   done
   ! is_unit_loaded || files_of_unit | while IFS= read -r file; do checksums "$file"; done

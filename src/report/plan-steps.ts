@@ -6,6 +6,7 @@ import { type FileChange, subjectName, type BlockedPlan, type ShownPlan } from '
 import { membersIn, type Stage, type StageKind, type StageOf, type InTurn } from '../plan/stage.js'
 import { STAGES } from '../plan/stages/planners.js'
 import type { Mark, StageWords } from '../plan/stages/record.js'
+/** Turns a plan's stages, file changes and obstacles into lines that the log and the summary page share. */
 
 /** Merges the messages that differ only in their subject, and drops repeated messages. */
 export const mergeMessages = (messages: readonly Message[]): readonly Message[] =>
@@ -64,15 +65,15 @@ const linesOfStage = <K extends StageKind>(
   { kind, items }: StageOf<K>,
   allMembers: readonly string[],
 ): readonly StageLine[] => {
-  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...words } = STAGES[kind].words
-  const worded = items.map((item) => ({
+  const { mark, action, noun, oneAtATime, detail, reason, deletions, ...rest } = STAGES[kind].words
+  const described = items.map((item) => ({
     member: item.member,
     action: typeof action === 'string' ? action : action(item),
     detail: detail ? ` (${detail(item)})` : '',
     reason: reason ?? item.reason,
-    weight: weightOf(words, item),
+    weight: weightOf(rest, item),
   }))
-  const lines = groupBy(worded, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
+  const lines = groupBy(described, ({ member, ...shared }) => JSON.stringify(shared)).map((group) => {
     const [{ action, detail, reason, weight }] = group
     const members = group.map(({ member }) => member)
     const who = noun === undefined ? '' : ` ${nameMembers(members, allMembers, noun)}`
@@ -162,11 +163,11 @@ export const obstaclesOf = ({ differences, findings }: BlockedPlan): readonly Ob
   }))
 }
 
-/** A plan that may be done, as people see it. */
-export type ReadyShown = Extract<ShownPlan, { kind: 'ready' }>
+/** A plan that is ready to apply, in the form that is shown to the user. */
+export type ShownReadyPlan = Extract<ShownPlan, { kind: 'ready' }>
 
-/** A question that every reader of a plan has, and its answer. */
-export interface Answer {
+/** A labelled line of a plan's overview, such as "Restarts: none". */
+export interface OverviewItem {
   readonly about: string
   readonly text: string
 }
@@ -175,7 +176,7 @@ export interface Answer {
  * Returns which members are stopped, restarted or defragmented in which order, and whether the quorum holds.
  * Returns nothing for a bootstrap or an empty plan.
  */
-export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
+export const describeImpact = (plan: ShownReadyPlan): readonly OverviewItem[] => {
   if (planKind(plan) !== 'change') return []
   if (membersIn(plan.stages, 'shut-down').length > 0)
     return [{ about: 'Stops', text: 'all members, permanently' }]
@@ -199,15 +200,17 @@ export const describeImpact = (plan: ReadyShown): readonly Answer[] => {
   ]
 }
 
-const itemsOf = ({ stages }: ReadyShown, kind: StageKind): readonly InTurn[] =>
+const itemsOf = ({ stages }: ShownReadyPlan, kind: StageKind): readonly InTurn[] =>
   stages.filter((stage) => stage.kind === kind).flatMap(({ items }) => items)
 
-const TURNS: Readonly<Record<NonNullable<InTurn['turn']>, string>> = {
+const ORDER_NOTES: Readonly<Record<NonNullable<InTurn['turn']>, string>> = {
   first: ' (first, because it is down)',
   last: ' (last, because it is the leader)',
 }
 
 const describeOrder = (items: readonly InTurn[]): string =>
   items
-    .map(({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : TURNS[turn]}`)
+    .map(
+      ({ member, turn }) => `${member}${turn === undefined || items.length === 1 ? '' : ORDER_NOTES[turn]}`,
+    )
     .join(', then ')

@@ -19,14 +19,14 @@ import { unsafeStartFindings } from './stopped.js'
  * address or an interrupted move. Returns none unless starting one member is safe and restores a lost quorum.
  */
 export const stoppedMembersToMove = (desired: Desired, observed: Observed): readonly Moved[] => {
-  const standing = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
-  if (standing === undefined || !hasDataForQuorum(standing)) return []
+  const survivors = observed.cluster === undefined ? findSurvivors(desired, observed) : undefined
+  if (survivors === undefined || !hasDataForQuorum(survivors)) return []
   // A member that must not start at its old address must not start at a new one either.
-  if (unsafeStartFindings(standing, observed).length > 0) return []
+  if (unsafeStartFindings(survivors, observed).length > 0) return []
   if (desired.etcd.clusterState === 'new') return []
-  const { holders, quorum } = standing
-  const runs = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)
-  if (runs.length + 1 < quorum) return []
+  const { holders, quorum } = survivors
+  const running = holders.filter((entry) => hostOf(observed, { name: entry.member }).process !== undefined)
+  if (running.length + 1 < quorum) return []
   return desired.members.flatMap((member) => {
     const offlineData = holders.find((entry) => entry.member === member.name)
     const host = hostOf(observed, member)
@@ -45,20 +45,24 @@ const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false } as const
  * Plans to restore the quorum by starting one member at its new address, on its present release. The plan is
  * blocked if the host is not ready. Returns undefined if there is no such member, or it has other problems.
  */
-export const planStartElsewhere = (asked: Desired, observed: Observed, now: Date): Plan | undefined => {
-  const [first] = stoppedMembersToMove(asked, observed)
+export const planStartAtNewAddress = (
+  requested: Desired,
+  observed: Observed,
+  now: Date,
+): Plan | undefined => {
+  const [first] = stoppedMembersToMove(requested, observed)
   if (first === undefined) return undefined
   const { member } = first
   const version = installedVersion(hostOf(observed, member))
   if (version === '') return undefined
-  const desired = { ...asked, release: { ...asked.release, version } }
+  const desired = { ...requested, release: { ...requested.release, version } }
   const trust = judgeTrust(desired, observed.hosts, now)
   const change = memberChange(desired, observed, member, { trust, now, moved: [first] })
   if (change.findings.length + trust.findings.length > 0) return undefined
   const { findings, notes } = judgeReadiness(desired, observed, [change], { snapshotOn: undefined, rolls: 1 })
   if (findings.length > 0)
     return blocked(`${member.name} cannot be started at its new address now`, { findings })
-  const { clusterId } = findSurvivors(asked, observed)!
+  const { clusterId } = findSurvivors(requested, observed)!
   return {
     kind: 'ready',
     stages: stagesFor({ ...NO_WORK, desired, observed, changes: [change], skipsVerdict: true }),

@@ -1,9 +1,9 @@
-/** Refuses the changes of members that cannot be made under the unit of another tool. */
+/** Refuses the member changes that are impossible while a member runs under another tool's unit. */
 import { shell } from '../../advised-command.js'
 import { type Desired, isGiven, layoutOf } from '../../cluster/desired.js'
 import { hasUrlWithPort, isPlainUrl, type Member, withScheme } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import { unitName } from '../../cluster/places.js'
+import { unitName } from '../../cluster/paths.js'
 import { atAddressIn, serviceSettings } from '../../etcd/settings/settings.js'
 import { blockedIfAny, blocked } from '../blocked.js'
 import { when } from '../findings.js'
@@ -16,14 +16,14 @@ import { hostOf } from '../state/hosts.js'
 import { changesOnlyScheme, findMovedMembers } from '../state/moved-members.js'
 import { whyNotForceable } from '../state/survivors.js'
 
-const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them'
-const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster'
+const OWN_LAYOUT_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them'
+const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster'
 
 const fitsPort = (urls: readonly string[], port: number | undefined): boolean =>
   port === undefined || hasUrlWithPort(urls, port)
 
-/** Says where an adopted member runs, as a phrase, if it lacks a port that the inputs set. */
-const otherPortsOf = (
+/** Describes the URLs of an adopted member if they lack a port that the inputs set. */
+const describePortMismatch = (
   { givenLayout = {} }: Desired,
   member: Member,
   current: CurrentMember,
@@ -34,28 +34,32 @@ const otherPortsOf = (
     : `at ${member.peerUrl} and ${member.clientUrl}`
 
 /**
- * Says where another tool's service runs on a member's host, as a phrase, if that is not where the inputs ask
- * for it. `hosts` does not select such a member, so its config file is unread.
+ * Describes the URLs of another tool's service on a member's host, if they are not the requested ones.
+ * `hosts` does not select such a service, so the observation has not read its config file.
  */
-const otherAddressOf = (desired: Desired, observed: Observed, member: Member): string | undefined => {
+const describeAddressMismatch = (
+  desired: Desired,
+  observed: Observed,
+  member: Member,
+): string | undefined => {
   const host = hostOf(observed, member)
-  // The unit of a stopped member counts only if there is data, unlike that of an unused package.
+  // A unit without data is ignored: it may belong to a package that was never used.
   const settings = currentMemberOn(host)?.holdsData ? serviceSettings(host) : undefined
   const { configFile } = settings ?? {}
   if (configFile?.isRead === false && !isTakeOverByInputs(desired, observed.hosts))
     return `at the URLs in ${configFile.source}, which are not those of the inputs`
-  const now = atAddressIn(settings, member)
-  const urls = [now.peerUrl, now.clientUrl]
-  const isOther = (url: string, at: number): boolean =>
-    withScheme(url, 'https') !== [member.peerUrl, member.clientUrl][at]
-  // With one of these inputs, members with TLS get this action's unit, and with it the new URLs.
+  const current = atAddressIn(settings, member)
+  const urls = [current.peerUrl, current.clientUrl]
+  const differsFromRequested = (url: string, index: number): boolean =>
+    withScheme(url, 'https') !== [member.peerUrl, member.clientUrl][index]
+  // With any of these inputs, members with TLS get etcd-deploy's unit, and with it the new URLs.
   const getsOurUnit = (['service-user', 'bin-dir', 'ca-dir', 'hardening'] as const).some((input) =>
     isGiven(desired, input),
   )
-  // Plain HTTP on loopback is the etcd that a package has started, and no member.
+  // An etcd with plain HTTP on loopback was started by a package, and is not a member.
   const isElsewhere = urls.every((url) => url.startsWith('https:'))
-    ? !getsOurUnit && urls.some(isOther)
-    : urls.some((url, at) => isPlainUrl(url) && !isLocalUrl(url) && isOther(url, at))
+    ? !getsOurUnit && urls.some(differsFromRequested)
+    : urls.some((url, at) => isPlainUrl(url) && !isLocalUrl(url) && differsFromRequested(url, at))
   return isElsewhere ? `at ${urls.join(' and ')}` : undefined
 }
 
@@ -64,35 +68,35 @@ const otherUrlFindings = (desired: Desired, observed: Observed, member: Member):
   const host = hostOf(observed, member)
   const current = currentMemberOn(host)
   if (current?.managedBy !== 'other-tool') return []
-  const place = isAdopted(host)
-    ? otherPortsOf(desired, member, current)
-    : otherAddressOf(desired, observed, member)
+  const mismatch = isAdopted(host)
+    ? describePortMismatch(desired, member, current)
+    : describeAddressMismatch(desired, observed, member)
   // Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
   const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => isPlainUrl(url))
   const canGetOurUnit = isPlain ? desired.tls === 'only' : !isAdopted(host) || fitsOwnLayout(host)
-  return when(place !== undefined, {
+  return when(mismatch !== undefined, {
     kind: 'adopted-at-other-urls',
     about: aboutMembers(member.name),
-    problem: `another tool has set up its ${unitName(host.adopted?.layout ?? desired.layout)} ${place}`,
+    problem: `another tool has set up its ${unitName(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
     next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
     ...(canGetOurUnit && { advice: OWN_LAYOUT_FIRST }),
   })
 }
 
 /**
- * Refuses work on another tool's members that needs this action's unit: a new address or port, and a
- * `force-new-cluster` that their unit cannot run. Returns undefined if the run asks for neither.
+ * Refuses the changes to adopted members that need etcd-deploy's unit: a new address or port, or a
+ * `force-new-cluster` that their unit cannot run.
  */
-export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan | undefined => {
-  const isFound = observed.hosts.some(isAdopted)
+export const refusalOfAdoptedChange = (desired: Desired, observed: Observed): Plan | undefined => {
+  const isAdoptedCluster = observed.hosts.some(isAdopted)
   const elsewhere = desired.members
-    .filter((member) => !isFound || isAdopted(hostOf(observed, member)))
+    .filter((member) => !isAdoptedCluster || isAdopted(hostOf(observed, member)))
     .flatMap((member) => otherUrlFindings(desired, observed, member))
-  // Other checks explain a foreign etcd on only some hosts of a cluster that was not found.
-  if (elsewhere.length >= (isFound ? 1 : desired.members.length))
-    return blocked(NOT_IN_THEIR_LAYOUT, { findings: elsewhere })
-  if (!isFound) return undefined
-  // A drop-in is all that a single member on loopback needs to get peers.
+  // If no cluster was adopted and only some hosts have another etcd, other checks report it.
+  if (elsewhere.length >= (isAdoptedCluster ? 1 : desired.members.length))
+    return blocked(ADOPTED_LAYOUT_SUMMARY, { findings: elsewhere })
+  if (!isAdoptedCluster) return undefined
+  // A single member on loopback is exempt: a drop-in is enough to open it to peers.
   const moved = findMovedMembers(desired, observed).filter(
     ({ member, row }) =>
       layoutOf(desired, member).adopted &&
@@ -108,7 +112,7 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
       about: aboutMembers(member.name),
       problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
       ...(allFitOwnLayout(observed.hosts)
-        ? { next: OWN_FIRST, advice: OWN_LAYOUT_FIRST }
+        ? { next: OWN_LAYOUT_ADVICE, advice: OWN_LAYOUT_FIRST }
         : {
             next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${shell`etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
           }),
@@ -124,5 +128,5 @@ export const refusalInOtherLayout = (desired: Desired, observed: Observed): Plan
         ]
       : []),
   ]
-  return blockedIfAny(NOT_IN_THEIR_LAYOUT, findings)
+  return blockedIfAny(ADOPTED_LAYOUT_SUMMARY, findings)
 }

@@ -29,9 +29,9 @@ export interface ProcessStart {
 }
 
 /**
- * Decides by times alone, for a file without a record. Only the ctime shows a file that was moved or copied
- * into place with an older mtime, but chmod, chown and an SELinux relabel also set it. So a newer ctime
- * counts, unless the other times show that only metadata has changed.
+ * Decides from timestamps alone, for a file without a recorded checksum. Only the ctime reveals a file that
+ * was moved or copied into place with an older mtime, but chmod, chown and an SELinux relabel also set it. A
+ * newer ctime is therefore a change, unless the other timestamps show that only metadata has changed.
  */
 export const changedByTimes = (file: FileTimes, directory: FileTimes, start: ProcessStart): boolean => {
   const isLater = (time: number): boolean => time - start.time > CLOCK_GRAIN_S

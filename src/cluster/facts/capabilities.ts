@@ -1,5 +1,5 @@
 /** A folder on the way to the member's files that the service user cannot enter. */
-export interface ClosedFolder {
+export interface InaccessibleDirectory {
   readonly path: string
   /** Mode and owner: "drwxr-x---, owner root". */
   readonly how: string
@@ -8,12 +8,12 @@ export interface ClosedFolder {
 }
 
 /** What a host has of the things that work on it needs (plan/checks/needs.ts). */
-export interface HostOffers {
+export interface HostCapabilities {
   /** Programs that are missing, or lack an option that is needed. */
   readonly lacks: readonly string[]
   /** systemd's version; absent if it is unknown. */
   readonly systemd?: number
-  readonly closed: readonly ClosedFolder[]
+  readonly closed: readonly InaccessibleDirectory[]
   /** The type of the folder that a release would be put into; absent unless SELinux is enforcing. */
   readonly selinuxType?: string
   /** Absent unless fapolicyd is enforcing. The paths have no links. */

@@ -14,7 +14,7 @@ import { unitSettings } from '../../etcd/settings/settings.js'
 import { count } from '../../text.js'
 import { isClosedToPeers } from '../adopted/lone-member.js'
 import { blockedIfAny } from '../blocked.js'
-import { dormantEvidence, evidenceOf } from '../bootstrap/evidence.js'
+import { stoppedEtcdEvidence, classifyHost } from '../bootstrap/evidence.js'
 import {
   type Joining,
   type ReplacedMember,
@@ -31,9 +31,7 @@ import { hostOf } from '../state/hosts.js'
 import { listedAt } from '../state/member-list.js'
 import { memberOfRow, type Moved } from '../state/moved-members.js'
 
-/**
- * The role of a host: `taken` by its member, `unclear` and left to other rules, or that of a joining member.
- */
+/** `taken`: the host has its member. `unclear`: other checks must decide. `Joining`: a member joins there. */
 export type HostRole = 'taken' | 'unclear' | Joining
 
 /**
@@ -49,14 +47,18 @@ export const hostRole = (
   const host = hostOf(observed, member)
   const listed = listedAt(cluster, member.peerUrl)
   if (host.hasMemberData) return roleOfHostWithData(host, cluster, member, listed)
-  // In the middle of a change to TLS, a lost voter may be listed with another scheme than its successor gets.
+  // During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
   const row = listed ?? cluster.members.find((one) => !one.isLearner && hasPeerAddress(one, member.peerUrl))
-  const own = desiredFor(desired, member)
-  const { kind } = evidenceOf(own, observed, member)
+  const memberDesired = desiredFor(desired, member)
+  const { kind } = classifyHost(memberDesired, observed, member)
   const empty = kind === 'bare' || kind === 'lost'
-  if (!empty || host.process !== undefined || dormantEvidence(own, observed, member) !== undefined)
+  if (
+    !empty ||
+    host.process !== undefined ||
+    stoppedEtcdEvidence(memberDesired, observed, member) !== undefined
+  )
     return 'unclear'
-  // A start that fails before there is a log leaves a database behind, which a full disk may have cut off.
+  // A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
   const isDamaged = host.damaged !== undefined
   const leftover = (host.adopted !== undefined || isDamaged) &&
     !host.dataDir.empty && { replaces: { id: UNKNOWN_MEMBER_ID, listed: false, votes: false } }
@@ -75,8 +77,8 @@ export const isUnitOfCluster = (
   host: Pick<HostObserved, 'service' | 'environment'>,
   { members }: ClusterObserved,
 ): boolean => {
-  const named = unitSettings(host)?.value('initial-cluster') ?? ''
-  const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
+  const initialCluster = unitSettings(host)?.value('initial-cluster') ?? ''
+  const urls = initialCluster.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1))
   return members.some((row) => urls.some((url) => hasPeerAddress(row, url)))
 }
 
@@ -112,21 +114,21 @@ const roleOfHostWithData = (
     return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) }
   }
   // A damaged log may not even show which member it belongs to.
-  const unread = damaged !== undefined && isUnitOfCluster(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
-  const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId
+  const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? UNKNOWN_MEMBER_ID : undefined
+  const removedId = dataOf === undefined ? unreadableId : owner ? undefined : dataOf.memberId
   if (row?.isLearner === true) {
     const added = { member, reason: UNFINISHED, added: row.id }
-    return removed === undefined
+    return removedId === undefined
       ? added
-      : { ...added, replaces: { id: removed, listed: false, votes: false } }
+      : { ...added, replaces: { id: removedId, listed: false, votes: false } }
   }
-  const holds = `it holds the data of member ${removed}, which was removed`
+  const holds = `it holds the data of member ${removedId}, which was removed`
   // An entry that never started may belong to a cluster that was bootstrapped again, without this data.
   const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0)
-  if (removed === undefined || !isGone || isAheadOfCluster(host, cluster))
+  if (removedId === undefined || !isGone || isAheadOfCluster(host, cluster))
     return row === undefined ? 'unclear' : 'taken'
   return row === undefined
-    ? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
+    ? { member, reason: holds, replaces: { id: removedId, listed: false, votes: false } }
     : { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) }
 }
 
@@ -159,15 +161,15 @@ export const membershipChange = (desired: Desired, observed: Observed): Membersh
   const known = stayingAndLeavingMembers(desired).map(({ peerUrl }) => listedAt(cluster, peerUrl)?.id)
   const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? [])
   const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id))
-  const going = [
+  const leaving = [
     ...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
     ...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
   ]
-  if (joining.length + going.length === 0) return undefined
+  if (joining.length + leaving.length === 0) return undefined
   return {
     staying: desired.members.filter((_, index) => roles[index] === 'taken'),
     joining,
-    leaving: going,
+    leaving,
     findings: [
       ...(desired.prune === true ? [] : surplus.map((row) => surplusFinding(desired, observed, row))),
       ...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
@@ -197,7 +199,7 @@ const wrongHostFindings = (
   ]
 }
 
-/** Returns the removal of a member that is marked `leave`; none if nothing of it is left. */
+/** Returns the removal of a member that is marked `leave`, or nothing if it has been fully removed. */
 const removalByLeave = (observed: Observed, cluster: ClusterObserved, member: Member): readonly Leaving[] => {
   const row = listedAt(cluster, member.peerUrl)
   if (row !== undefined) {
@@ -232,14 +234,17 @@ const listedState = (observed: Observed, row: MemberListed) => ({
  * that just does not answer, and a new one would serve without its keys.
  */
 export const refusalOfBootstrap = (desired: Desired, observed: Observed): Plan | undefined => {
-  const findings = [...leavingHostFindings(desired, observed), ...when(desired.prune === true, PRUNE)]
+  const findings = [
+    ...leavingHostFindings(desired, observed),
+    ...when(desired.prune === true, PRUNE_WITHOUT_CLUSTER),
+  ]
   return blockedIfAny(
     'the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place',
     findings,
   )
 }
 
-const PRUNE: Finding = {
+const PRUNE_WITHOUT_CLUSTER: Finding = {
   kind: 'prune-without-cluster',
   about: aboutInput('prune'),
   problem: 'removes members of an existing cluster, but there is none on these hosts',
@@ -248,14 +253,14 @@ const PRUNE: Finding = {
 
 const leavingHostFindings = (desired: Desired, observed: Observed): readonly Finding[] =>
   (desired.leaving ?? []).flatMap((member) => {
-    const seen = evidenceOf(desired, observed, member)
-    const left = seen.kind === 'bare' ? dormantEvidence(desired, observed, member) : seen
-    if (left === undefined || left.kind === 'marked') return []
+    const evidence = classifyHost(desired, observed, member)
+    const traces = evidence.kind === 'bare' ? stoppedEtcdEvidence(desired, observed, member) : evidence
+    if (traces === undefined || traces.kind === 'marked') return []
     return [
       {
         kind: 'leave-without-cluster',
         about: aboutMembers(member.name),
-        problem: `is marked to leave, and ${left.clause}`,
+        problem: `is marked to leave, and ${traces.clause}`,
         next: `start etcd there (${shell`systemctl start ${layoutOf(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
       },
     ]
@@ -267,11 +272,11 @@ export const describeMembershipChange = (
   change: MembershipChange,
 ): { readonly summary: string; readonly quorum: QuorumPlan } => {
   const { joining, leaving } = change
-  const last = leaving.filter(({ listed, up }) => listed && up)
+  const removedLast = leaving.filter(({ listed, up }) => listed && up)
   const steps = [
     ...removedFirst(change).map(voterChangeOnRemoval),
     ...joining.map(() => 1),
-    ...last.map(voterChangeOnRemoval),
+    ...removedLast.map(voterChangeOnRemoval),
   ]
   const voters = steps.reduce<readonly number[]>(
     (counts, step) => [...counts, counts.at(-1)! + step],
@@ -321,8 +326,8 @@ const withoutRepeats = (numbers: readonly number[]): readonly number[] =>
 
 /**
  * Checks whether a staying member must restart before the member list changes: it is stopped, gets a new
- * address, or cannot connect until then. `current` has the listed members. None can restart while one of
- * them is still to be replaced or promoted.
+ * address, or cannot connect until it restarts. `current` has the listed members. No member can restart while
+ * a listed member is still to be replaced or promoted.
  */
 export const mustRestartFirst = (
   current: Desired,
@@ -330,15 +335,15 @@ export const mustRestartFirst = (
   change: Pick<MembershipChange, 'staying' | 'joining'>,
   moving: readonly Moved[],
 ): boolean => {
-  const among = (members: readonly Member[]): readonly Member[] =>
+  const currentAmong = (members: readonly Member[]): readonly Member[] =>
     current.members.filter(({ name }) => members.some((member) => member.name === name))
-  const staying = among(change.staying)
-  const waits = (member: Member): boolean =>
+  const staying = currentAmong(change.staying)
+  const needsRestart = (member: Member): boolean =>
     hostOf(observed, member).service.activeState !== 'active' ||
     linksMendedBy(current, observed, member) !== undefined ||
     moving.some((entry) => entry.member.name === member.name)
-  if (among(change.joining.map(({ member }) => member)).length > 0) return false
-  return staying.some(waits) || isClosedToPeers(staying, observed)
+  if (currentAmong(change.joining.map(({ member }) => member)).length > 0) return false
+  return staying.some(needsRestart) || isClosedToPeers(staying, observed)
 }
 
 /**
@@ -350,10 +355,10 @@ export const joiningFlags = (
   present: readonly MemberListed[],
   joining: readonly Joining[],
 ): readonly (readonly EtcdFlag[])[] =>
-  joining.map((_, turn) => {
+  joining.map((_, index) => {
     const members = [
       ...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
-      ...joining.slice(0, turn + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
+      ...joining.slice(0, index + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
     ]
     return [
       { name: 'initial-cluster', value: members.join(',') },

@@ -1,7 +1,8 @@
 import { withoutTail } from '../text.js'
-import type { EtcdFlag, FileRole, GivenPlaces, Layout } from './desired.js'
+import type { EtcdFlag, FileRole, GivenPaths, Layout } from './desired.js'
+/** The paths that etcd-deploy uses on a host, and the results of searching a host for an existing member. */
 
-export type { FileRole, GivenPlaces }
+export type { FileRole, GivenPaths }
 
 export const UNIT_DIR = '/etc/systemd/system'
 
@@ -13,7 +14,7 @@ export const UNIT_HEADING =
 export const STATE_DIR = '/var/lib/etcd-deploy'
 
 /** The store of unpacked releases inside `bin-dir`, on its file system so that switching is one rename. */
-export const STORE = '.etcd'
+export const RELEASE_STORE = '.etcd'
 
 /** The names that the input `service-name` accepts. It rejects some that hosts have, such as `etcd@main`. */
 export const SERVICE_NAME = /^[A-Za-z0-9][A-Za-z0-9_.-]{0,199}$/
@@ -52,7 +53,7 @@ export const toolPath = ({ binDir, adopted }: Pick<Layout, 'binDir' | 'adopted'>
  * directory (server/storage/wal/wal.go Create, renameWAL). So the service user must own the parent, and
  * `--wal-dir` cannot be a mount point.
  */
-export const walFolder = ({
+export const walDirFlag = ({
   walDir,
   adopted,
   isLogInWalDir,
@@ -61,20 +62,20 @@ export const walFolder = ({
 
 /** Returns a member's WAL directory: `--wal-dir`, or etcd's default (server/config/config.go, WALDir). */
 export const logDirectory = (layout: Pick<Layout, 'dataDir' | 'walDir' | 'adopted'>): string =>
-  walFolder(layout) || `${layout.dataDir}/member/wal`
+  walDirFlag(layout) || `${layout.dataDir}/member/wal`
 
 /** Checks whether another tool chose the directories of data and log, whichever unit the member has now. */
 export const hasForeignDirectories = (layout: Pick<Layout, 'adopted' | 'inheritsDirectories'>): boolean =>
   layout.adopted !== undefined || layout.inheritsDirectories === true
 
 /** The current and the new path of a member's folder. */
-export type FolderMove = readonly [from: string, to: string]
+export type DirectoryMove = readonly [from: string, to: string]
 
 /** Returns the path of the marker of a bootstrap that has begun but was not yet seen healthy. */
 export const bootstrapMarkerPath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/bootstrap`
 
-/** Returns the path of the file which records that a run has enabled a downgrade and not yet cancelled it. */
-export const downgradeNotePath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/downgrade`
+/** Returns the path of the marker of a downgrade that a run has enabled and not yet cancelled. */
+export const downgradeMarkerPath = (serviceName: string): string => `${STATE_DIR}/${serviceName}/downgrade`
 
 /**
  * Returns the path of each TLS file of a member. This action's layout uses the file names of the installer
@@ -107,18 +108,18 @@ export const releaseName = (version: string, sha256: string): string => `v${vers
 /**
  * Prefix of the directory in which a temporary etcd tests a certificate. `/var/lib` is owned by root and on
  * disk, which matters because etcd reserves 128 MiB for its WAL. One directory for each service is enough,
- * because runs take turns.
+ * because the lock allows only one run at a time.
  */
-export const SCRATCH = '/var/lib/.etcd-deploy-judge'
+export const SCRATCH_DIR_PREFIX = '/var/lib/.etcd-deploy-judge'
 
-export const withoutEndingSlashes = (path: string): string => withoutTail(path, /\//)
+export const withoutTrailingSlashes = (path: string): string => withoutTail(path, /\//)
 
 /** Checks whether `path` is the directory or below it. Both must be absolute and normalized. */
 export const isWithin = (path: string, directory: string): boolean =>
   path === directory || path.startsWith(`${directory}/`)
 
 /** The path must be absolute. The result is empty for an entry of the root directory. */
-export const folderOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
+export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'))
 
 /**
  * The process of a running etcd. The binaries and files that it refers to are used only with its permissions.
@@ -134,19 +135,16 @@ export interface EtcdProcess {
   readonly gid: number | string
   /** The IDs of its other groups, with commas. */
   readonly groups: string
-  /** The cgroups of its container in base64, which tell it from a later process; empty in a service. */
+  /** The cgroups of its container in base64, to tell it from a later process; empty in a service. */
   readonly container: string
 }
 
 /** The binaries and TLS files with which a host queries the cluster. Paths are as its etcd sees them. */
-export interface Toolkit {
+export interface ClientTools {
   readonly process: EtcdProcess
   /** A missing binary has an empty path. etcdctl is never missing. */
   readonly programs: Readonly<Record<Tool, string>>
-  /**
-   * The directory whose binaries an adopted member uses while they exist, and the binaries that it uses
-   * otherwise.
-   */
+  /** An adopted member uses the binaries in `folder` while they exist, and otherwise those in `fallback`. */
   readonly store?: { readonly folder: string; readonly fallback: Readonly<Record<Tool, string>> }
   /** Absent if etcd serves clients without TLS. */
   readonly tls?: {
@@ -163,7 +161,7 @@ export interface Toolkit {
  */
 export const UNVERIFIED_TLS = { ca: '', certificate: '', key: '', isUnverified: true } as const
 
-/** What a search of its host has shown of one member. `Layout` has the rules for our own members. */
+/** What a search of a host found about one member. */
 export interface Discovery {
   /** The service, container or manifest that runs it, for messages; empty if the host has no such member. */
   readonly owner: string
@@ -182,8 +180,8 @@ export interface Discovery {
   /** Absent if it serves no metrics that its host can read over plain HTTP. */
   readonly metricsUrl?: string
   readonly pems: MemberPems
-  /** The toolkit, or a clause that says why the host has none. */
-  readonly toolkit: Toolkit | string
+  /** The client tools, or a clause that says why the host has none. */
+  readonly toolkit: ClientTools | string
   /** The layout that an adopted member has now. Only operations that configure members find it. */
   readonly layout?: Layout
 }
@@ -207,4 +205,4 @@ export interface MemberPems {
 export const dataDirOnHost = ({ process, dataDir }: Discovery): string =>
   process?.container ? `/proc/${process.pid}/root${dataDir}` : dataDir
 
-export const USUAL_PEER_PORT = 2380
+export const DEFAULT_PEER_PORT = 2380

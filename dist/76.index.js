@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 830;
-exports.ids = [830];
+exports.id = 76;
+exports.ids = [76];
 exports.modules = {
 
 /***/ 1907:
@@ -22,11 +22,11 @@ const firstDestroyedMember = (hosts) => hosts.find(({ destroyed }) => destroyed)
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   R: function() { return /* binding */ firstStartPaths; }
 /* harmony export */ });
-/* harmony import */ var _places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 
 const firstStartPaths = (layout, unitDir) => ({
-	dropIn: `${(0,_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.conf`,
-	settings: `${(0,_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.settings`,
+	dropIn: `${(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.conf`,
+	settings: `${(0,_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout, unitDir)}.d/zzz-etcd-deploy-join.settings`,
 });
 
 
@@ -36,9 +36,9 @@ const firstStartPaths = (layout, unitDir) => ({
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   o: function() { return /* binding */ MOST_V2_NAMES; }
+/* harmony export */   R: function() { return /* binding */ MAX_V2_NAMES; }
 /* harmony export */ });
-const MOST_V2_NAMES = 10;
+const MAX_V2_NAMES = 10;
 
 
 /***/ }),
@@ -68,23 +68,23 @@ const appliedIndex = (pages) => {
 	return value?.length === 8 ? value.readBigUInt64BE() : 0n;
 };
 const STATE = 3n;
-const missingCommitMark = (end, applied) => {
-	const records = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .recordsInWalTail */ ._6)(end);
+const missingCommitMark = (walTail, applied) => {
+	const records = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .recordsInWalTail */ ._6)(walTail);
 	const newest = records.findLast(({ kind }) => kind === STATE)?.data;
 	const state = newest && (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .protobufFieldsByNumber */ .pt)(newest);
 	const [term, vote, commit] = [1, 2, 3].map((field) => state?.get(field));
 	if (typeof term !== 'bigint' || typeof vote !== 'bigint' || typeof commit !== 'bigint')
 		return undefined;
-	if (applied <= commit || applied > BigInt((0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .lastWalEntry */ .R0)(end)?.index ?? 0))
+	if (applied <= commit || applied > BigInt((0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .lastWalEntry */ .R0)(walTail)?.index ?? 0))
 		return undefined;
 	const { checksum, next } = records.at(-1);
 	const data = Buffer.from([0x08, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(term), 0x10, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(vote), 0x18, ...(0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(applied)]);
 	const sum = (0,_wal_js__WEBPACK_IMPORTED_MODULE_1__/* .toVarint */ .ST)(BigInt(crc32c(checksum, data)));
 	const record = Buffer.from([0x08, Number(STATE), 0x10, ...sum, 0x1a, data.length, ...data]);
-	// The length field ends in the number of bytes that fill the record up to a multiple of eight.
-	const filled = (8 - (record.length % 8)) % 8;
-	const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, filled === 0 ? 0 : 0x80 | filled]);
-	return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(filled)]) };
+	// The last byte of the length field has the number of bytes that pad the record to a multiple of eight.
+	const padding = (8 - (record.length % 8)) % 8;
+	const length = Buffer.from([record.length, 0, 0, 0, 0, 0, 0, padding === 0 ? 0 : 0x80 | padding]);
+	return { offset: next, record: Buffer.concat([length, record, Buffer.alloc(padding)]) };
 };
 const crc32c = (before, data) => {
 	let sum = ~before;
@@ -140,8 +140,8 @@ const tallyStoredV2Keys = (file) => {
 		.filter((path) => path.lastIndexOf('/') === 0);
 	return {
 		keys: nodes.filter((node) => node.includes(KEY_END)).length,
-		names: names.slice(0, _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MOST_V2_NAMES */ .o).map((name) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(name, 100)),
-		moreNames: Math.max(names.length - _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MOST_V2_NAMES */ .o, 0),
+		names: names.slice(0, _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_V2_NAMES */ .R).map((name) => (0,_text_js__WEBPACK_IMPORTED_MODULE_3__/* .visibleLine */ .P8)(name, 100)),
+		moreNames: Math.max(names.length - _cluster_keys_v2_keys_js__WEBPACK_IMPORTED_MODULE_2__/* .MAX_V2_NAMES */ .R, 0),
 	};
 };
 const hasV2Content = (file) => ['/1/', '/2/users/', '/2/roles/'].some((path) => file.includes(`${NODE}${path}`));
@@ -162,7 +162,7 @@ const describeV2Keys = ({ keys, names, moreNames }) => `${(0,_text_js__WEBPACK_I
 /* harmony export */   r4: function() { return /* binding */ renderFirstStart; },
 /* harmony export */   sO: function() { return /* binding */ withVariables; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
 /* harmony import */ var _settings_environment_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(53903);
 /* harmony import */ var _parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
@@ -193,7 +193,7 @@ const valuesInEffect = (unitText, name) => {
 };
 const PATH_CHECK = /^(?:Assert|Condition)(?:PathExists|PathExistsGlob|PathIsDirectory|DirectoryNotEmpty)$/;
 const requiresData = (layout, key, value) => PATH_CHECK.test(key) &&
-	[`${layout.dataDir}/member`, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)].some((folder) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, folder));
+	[`${layout.dataDir}/member`, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(layout)].some((directory) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .isWithin */ .UO)(value, directory));
 const withoutDataChecks = (unitText, layout) => unitText
 	.split('\n')
 	.filter((line) => !requiresData(layout, line.split('=')[0].trim(), line.slice(line.indexOf('=') + 1).trim()))
@@ -205,10 +205,10 @@ const linesLiftingDataChecks = (unitText, layout) => ['Assert', 'Condition'].fla
 		return [];
 	return ['[Unit]', `${kind}PathExists=`, ...kept.map(({ key, value }) => `${key}=${value}`)];
 });
-const MARK = '# Written by etcd-deploy, which removes this file once the member has joined.';
+const JOIN_HEADING = '# Written by etcd-deploy, which removes this file once the member has joined.';
 const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) => {
 	const lifted = layout ? linesLiftingDataChecks(unitText, layout) : [];
-	const dropIn = (...lines) => [MARK, ...lifted, '[Service]', ...lines, ''].join('\n');
+	const dropIn = (...lines) => [JOIN_HEADING, ...lifted, '[Service]', ...lines, ''].join('\n');
 	if (config === undefined) {
 		const [line = ''] = valuesInEffect(unitText, 'ExecStart');
 		// etcd exits if both a flag and its variable are set.
@@ -224,8 +224,8 @@ const renderFirstStart = ({ unitText, config, layout, }, flags, settingsPath) =>
 		return undefined;
 	return {
 		// A mount keeps the command line as it is. systemd before 233 ignores it, and must not start etcd then.
-		dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${config.path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${MARK}" ${config.path}`),
-		settings: `${MARK}\n${changed}`,
+		dropIn: dropIn(`BindReadOnlyPaths=${settingsPath}:${config.path}`, 'PermissionsStartOnly=no', `ExecStartPre=/bin/grep -qxF "${JOIN_HEADING}" ${config.path}`),
+		settings: `${JOIN_HEADING}\n${changed}`,
 	};
 };
 
@@ -307,7 +307,7 @@ const reloadUnits = async (session) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   M: function() { return /* binding */ readFacts; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _as_member_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(2831);
 /* harmony import */ var _etcdctl_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(63869);
 /* harmony import */ var _find_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(30277);
@@ -347,8 +347,8 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 			layout.walDir,
 			layout.serviceUser,
 			ports.join(' '),
-			(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName),
-			_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
+			(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .bootstrapMarkerPath */ .iI)(layout.serviceName),
+			_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .UNIT_DIR */ .vC,
 			TEMP_DIR,
 			snapshotDir ?? '',
 			...(0,_etcdctl_js__WEBPACK_IMPORTED_MODULE_2__/* .batchArguments */ .hY)(site, commands),
@@ -395,8 +395,8 @@ const readFacts = async (site, { ports, snapshotDir, commands = [], now = Date.n
 /* harmony export */   mD: function() { return /* binding */ withRecordedChanges; },
 /* harmony export */   uh: function() { return /* binding */ withDiscoveredFacts; }
 /* harmony export */ });
-/* harmony import */ var _cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(80945);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69854);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1472);
 
 
@@ -409,7 +409,7 @@ const withRecordedChanges = (host, record) => {
 	return {
 		...host,
 		adopted: { ...adopted, ...(isConfigChanged && { configChangedSince: true }) },
-		caChangedSince: (0,_cluster_facts_loaded_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
+		caChangedSince: (0,_cluster_facts_file_changes_js__WEBPACK_IMPORTED_MODULE_2__/* .changedByRecord */ .fw)(record, [ca?.path ?? '', peerCa?.path ?? '']) ?? host.caChangedSince,
 	};
 };
 const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSince, configInUse, ...facts }) => {
@@ -422,7 +422,7 @@ const withAdoptedFacts = ({ unitHolds, ...host }, { unitText, given, caChangedSi
 		service: { ...host.service, unit: { mode: '644', owner: 'root', text: unitText } },
 		process: host.process && { ...host.process, caChangedSince },
 		environment: { ...host.environment, given },
-		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
+		dormantEtcd: (host.dormantEtcd ?? []).filter(({ name }) => name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)),
 	};
 };
 const withDiscoveredFacts = async (site, seen) => {
@@ -439,7 +439,7 @@ const withDiscoveredFacts = async (site, seen) => {
 		...host,
 		hasMemberData: true,
 		...(discovery.quotaBytes ? { quotaBytes: discovery.quotaBytes } : {}),
-		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
+		dataDir: { ...host.dataDir, availableBytes: await (0,_host_snapshot_js__WEBPACK_IMPORTED_MODULE_1__/* .queryFreeSpace */ .BO)(site, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .dataDirOnHost */ .Pc)(discovery)) },
 		binaries: { etcdctl: unversioned, ...(programs.etcdutl !== '' && { etcdutl: unversioned }) },
 		files: {
 			...host.files,
@@ -470,8 +470,8 @@ var cluster_addresses = __webpack_require__(52718);
 var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var version = __webpack_require__(98898);
 // EXTERNAL MODULE: ./src/etcd/api/etcdctl.ts
@@ -722,7 +722,7 @@ const observeUnresolvedNames = async (desired, hosts, cluster) => {
 	const changing = staying.filter((seen) => isNewOrMoving(seen, cluster));
 	const peers = changing.map(({ member }) => (0,cluster_addresses/* peerAddressOf */.uN)(member));
 	const lookups = staying.map((seen) => {
-		const own = changing.includes(seen) ? [(0,cluster_addresses/* throughDetours */.O4)(seen.site.detours, seen.member.address)] : [];
+		const own = changing.includes(seen) ? [(0,cluster_addresses/* applyDetours */.LA)(seen.site.detours, seen.member.address)] : [];
 		return unresolvedNamesOn(seen.site, [...new Set([...peers, ...own])].filter((name) => !(0,cluster_member/* isIpAddress */.oX)(name)));
 	});
 	return (await Promise.all(lookups)).flat();
@@ -742,7 +742,7 @@ const observeNetworks = async (desired, hosts, cluster) => {
 	const configures = (0,operations/* operationNeeds */.pn)(desired)?.configuresMembers !== false;
 	const addresses = hosts.map(({ member }) => member.address);
 	const isMixed = addresses.some(external_node_net_.isIPv4) && addresses.some(external_node_net_.isIPv6);
-	if (!configures || !(isMixed || hosts.some(({ member }) => (0,cluster_addresses/* hasAddressWords */.QK)(member))))
+	if (!configures || !(isMixed || hosts.some(({ member }) => (0,cluster_addresses/* hasAddressOptions */.fr)(member))))
 		return undefined;
 	const urls = [
 		...hosts.map(({ member }) => member.peerUrl),
@@ -752,7 +752,7 @@ const observeNetworks = async (desired, hosts, cluster) => {
 	return Promise.all(hosts.map(({ site }) => (0,network/* askForRoutes */.hR)(site, peers)));
 };
 const movesToUntriedAddress = (hosts, cluster) => cluster !== undefined &&
-	hosts.some(({ member }) => (0,cluster_addresses/* hasAddressWords */.QK)(member) && !cluster.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)));
+	hosts.some(({ member }) => (0,cluster_addresses/* hasAddressOptions */.fr)(member) && !cluster.members.some((row) => (0,cluster_member/* hasPeerUrl */.Wc)(row, member.peerUrl)));
 
 // EXTERNAL MODULE: ./src/observe/offline-data.ts
 var offline_data = __webpack_require__(21356);
@@ -792,7 +792,7 @@ const listV2Keys = async (site, endpoint) => {
 	const { code, stdout, stderr } = await site.run({
 		label: 'count the keys of the v2 API',
 		script: scripts.sh['v2-keys'],
-		args: [String(LIST_SECONDS + 5), String(keys_v2_keys/* MOST_V2_NAMES */.o), ...(0,as_member/* toolCommand */.WQ)(site, argv)],
+		args: [String(LIST_SECONDS + 5), String(keys_v2_keys/* MAX_V2_NAMES */.R), ...(0,as_member/* toolCommand */.WQ)(site, argv)],
 		timeoutMs: (LIST_SECONDS + 10) * 1000,
 	});
 	const lines = (0,host_etcdctl/* linesIn */.hl)(stdout);
@@ -927,7 +927,7 @@ const v2DataEvidence = ({ member: { name }, raftSnapshot }, isOn34, { listed, ar
 		: undefined;
 };
 const runV2Check = async ({ member, site }) => {
-	const command = (0,data/* checkV2Store */.i6)({ dataDir: site.layout.dataDir, walDir: (0,places/* walFolder */.F9)(site.layout) });
+	const command = (0,data/* checkV2Store */.i6)({ dataDir: site.layout.dataDir, walDir: (0,paths/* walDirFlag */.iE)(site.layout) });
 	try {
 		return { member: member.name, ...(0,data/* parseV2Check */.cJ)(await (0,host_etcdctl/* runEtcdctl */.Rk)(site, command)) };
 	}
@@ -1370,7 +1370,7 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(16169);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
@@ -1415,7 +1415,7 @@ const adoptedRenewal = (desired, host, hosts, now) => {
 const planAskedAndUnaskedDropIns = (desired, member, host, runs) => {
 	const { layout, release, etcd } = desired;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
-	const present = { folder: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host) };
+	const present = { folder: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn), runs, orElse: (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .orOwnLayout */ .o4)(host) };
 	const metricsUrls = () => (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__/* .memberFlags */ .mR)(desired, member).find(({ name }) => name === 'listen-metrics-urls')?.value;
 	const asked = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .planDropIn */ .A)(start, {
 		...present,
@@ -1442,7 +1442,7 @@ const settingsAfterRun = (desired, member, host, runs) => {
 	if (files === undefined && running !== undefined)
 		return running.known;
 	const start = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host);
-	const folder = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
+	const folder = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(desired.layout).dropIn);
 	return (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_5__/* .foreignSettings */ .UA)(files ? (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_1__/* .startAfterDropIn */ .J)(start, folder, files) : start).all.map(({ name, value = '' }) => ({
 		name,
 		value,
@@ -1456,10 +1456,10 @@ const restartParts = ({ layout, release: { version } }, host, runs, dropIn) => {
 		parts.set('release', [`${runs || 'etcd'} -> ${version}, in ${layout.binDir}`]);
 	if (dropIn?.files) {
 		const changes = dropIn.changes.join(', ') || `it starts ${dropIn.program}`;
-		parts.set('unit', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
+		parts.set('unit', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn}: ${changes}`]);
 	}
 	if (activeState !== 'active')
-		parts.set('process', [`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
+		parts.set('process', [`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${activeState} (${subState})`]);
 	else if (installed === version && runs !== version)
 		parts.set('process', [`its binary is ${version}, which it does not run yet`]);
 	return parts;
@@ -1530,7 +1530,7 @@ const adoptedChange = (desired, { cluster, hosts }, member, host, { now, moved =
 	};
 };
 const overrideChanges = ({ member, adopted }, dropIn, config) => {
-	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
+	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const { unitText = '', config: copy } = adopted.override;
 	const change = (path, before, after) => ({
 		member,
@@ -1780,16 +1780,16 @@ const conflictingEtcdFindings = (desired, member, host) => (0,_other_etcds_other
 	.map(({ clause, next }) => ({ kind: 'other-etcd', problem: clause, next }));
 const contentFindings = (desired, host) => {
 	const marker = host.bootstrapMarker;
-	// A first start of ours that failed early leaves files without a log behind.
-	const ours = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .bootstrapMarker */ .Zn)(desired));
-	if (host.hasMemberData || ours)
+	// If a first start by etcd-deploy failed early, it left files but no WAL.
+	const hasOurMarker = marker !== undefined && (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .sameMarker */ .Dv)(marker, (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_15__/* .bootstrapMarker */ .Zn)(desired));
+	if (host.hasMemberData || hasOurMarker)
 		return [];
 	const { dataDir, walDir } = desired.layout;
-	const places = [
+	const directories = [
 		{ input: 'data-dir', path: dataDir, fact: host.dataDir },
 		{ input: 'wal-dir', path: walDir, fact: host.walDir },
 	];
-	return places
+	return directories
 		.filter(({ fact }) => fact?.empty === false)
 		.map(({ input, path, fact }) => ({
 		kind: 'directory-not-empty',
@@ -1830,20 +1830,20 @@ const portFindings = ({ etcd }, { listeners, service }) => {
 		})),
 	];
 	return listeners.flatMap(({ port, pid, command }) => {
-		const ours = ports.find((needed) => needed.port === port);
-		const own = service.mainPid !== 0 && pid === service.mainPid;
-		if (ours === undefined || own)
+		const conflict = ports.find((needed) => needed.port === port);
+		const isOwnService = service.mainPid !== 0 && pid === service.mainPid;
+		if (conflict === undefined || isOwnService)
 			return [];
 		const who = pid === 0 ? 'an unknown process' : `${command || 'a process'} (pid ${pid})`;
-		return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: ours.next }];
+		return [{ kind: 'port-in-use', problem: `port ${port} is taken by ${who}`, next: conflict.next }];
 	});
 };
 const planBootstrap = (desired, observed, { now, kind, withRealToken }) => {
-	const begun = hasFormedCluster(desired, observed);
+	const isFormed = hasFormedCluster(desired, observed);
 	const hosts = desired.members.map((member) => {
 		const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_13__/* .hostOf */ .w4)(observed, member);
 		const unit = (0,_differences_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .unitForFirstStart */ .qs)(desired, member, host);
-		const phase = begun && host.process !== undefined ? 'formed' : 'starting';
+		const phase = isFormed && host.process !== undefined ? 'formed' : 'starting';
 		return { member, host, differences: (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_5__/* .differencesOf */ .g6)(desired, member, host, { phase, unit, now }) };
 	});
 	const differences = hosts.flatMap((host) => host.differences.filter(({ removedBy }) => removedBy === 'impossible'));
@@ -1903,13 +1903,13 @@ const hasFormedCluster = (desired, observed) => observed.cluster !== undefined |
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   CR: function() { return /* binding */ layoutInUnit; },
-/* harmony export */   HI: function() { return /* binding */ dormantEvidence; },
-/* harmony export */   X1: function() { return /* binding */ evidenceOf; },
+/* harmony export */   R: function() { return /* binding */ classifyHost; },
 /* harmony export */   YC: function() { return /* binding */ hasRetiredUnit; },
+/* harmony export */   fh: function() { return /* binding */ stoppedEtcdEvidence; },
 /* harmony export */   mH: function() { return /* binding */ FINDING_KINDS; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(25427);
@@ -1950,7 +1950,7 @@ const layoutInUnit = (desired, host) => {
 	const { isLogInWalDir, ...layout } = desired.layout;
 	return { ...layout, ...(0,_unset_inputs_kept_inputs_js__WEBPACK_IMPORTED_MODULE_8__/* .keptDirectories */ .WG)({ ...desired, leftOut: _cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .KEPT_INPUTS */ .fe }, [present]) };
 };
-const evidenceOf = (desired, observed, member) => {
+const classifyHost = (desired, observed, member) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member);
 	const { dataDir } = desired.layout;
 	const marker = host.bootstrapMarker;
@@ -1966,13 +1966,13 @@ const evidenceOf = (desired, observed, member) => {
 			return evidence('member', `holds the data of an etcd member in ${dataDir}`);
 		if (hasOurMarker)
 			return evidence('started', `holds data of this bootstrap, which was not finished, in ${dataDir}`);
-		const asked = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .describeMarker */ .M4)(marker);
-		return evidence('other-bootstrap', `holds data in ${dataDir} from an unfinished bootstrap that was started with ${asked}`);
+		const markerInputs = (0,_state_bootstrap_marker_js__WEBPACK_IMPORTED_MODULE_11__/* .describeMarker */ .M4)(marker);
+		return evidence('other-bootstrap', `holds data in ${dataDir} from an unfinished bootstrap that was started with ${markerInputs}`);
 	}
 	const { process, adopted } = host;
 	// The directories of an adopted member were read from its unit, so its data cannot be elsewhere.
 	if (adopted) {
-		const clause = `has ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(adopted.layout)}, but no log in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(adopted.layout)}`;
+		const clause = `has ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(adopted.layout)}, but no log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(adopted.layout)}`;
 		return host.service.activeState === 'active'
 			? evidence('unlinked', `${clause}, although it runs`)
 			: evidence('lost', clause);
@@ -1981,14 +1981,14 @@ const evidenceOf = (desired, observed, member) => {
 		!hasOurMarker &&
 		usesRequestedDirectories(desired, member, (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host))) {
 		const service = `${desired.layout.serviceName}.service (pid ${process.pid})`;
-		return evidence('unlinked', `runs ${service}, and its log in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)} was deleted while it was running`);
+		return evidence('unlinked', `runs ${service}, and its log in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)} was deleted while it was running`);
 	}
 	// Only the member list can confirm that the unit's member is gone. Otherwise its disk may just be missing.
 	const { cluster } = observed;
 	const hasLeft = hasRetiredUnit(host) && cluster !== undefined && !(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_6__/* .listedAt */ .PL)(cluster, member.peerUrl);
-	const gone = hasLeft ? undefined : describeLostLog(desired, member, host);
-	if (gone !== undefined)
-		return evidence('lost', gone);
+	const lostLog = hasLeft ? undefined : describeLostLog(desired, member, host);
+	if (lostLog !== undefined)
+		return evidence('lost', lostLog);
 	const etcd = (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .runningOtherEtcds */ .T1)(desired, member, host, hasOurMarker ? 'strangers' : 'all').find(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r) ??
 		(hasLeft ? undefined : serviceWithDataElsewhere(desired, member, host, hasOurMarker)) ??
 		unexplainedListener(desired, observed, member, host, hasOurMarker);
@@ -2007,38 +2007,38 @@ const describeLostLog = (desired, member, host) => {
 		return undefined;
 	if (!(0,_etcd_unit_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .unitRequiresWal */ .hk)(text, desired.layout) || !usesRequestedDirectories(desired, member, settings))
 		return undefined;
-	const lost = `has lost the log of its member, which was in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)}`;
+	const lost = `has lost the log of its member, which was in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .logDirectory */ .GU)(desired.layout)}`;
 	return service.startRefused === 'assert' ? `${lost}, so systemd refuses to start it` : lost;
 };
 const serviceWithDataElsewhere = (desired, member, host, hasOurMarker) => {
-	const service = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
-	const place = () => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir || 'its default directory';
+	const service = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(desired.layout);
+	const describeDataDir = () => (0,_state_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .currentMemberOn */ .Pv)(host)?.dataDir || 'its default directory';
 	if (host.process !== undefined &&
 		!(hasOurMarker && usesRequestedDirectories(desired, member, (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .runningSettings */ .t)(host)))) {
 		return {
-			clause: `runs ${service} (pid ${host.process.pid}) with data in ${place()}`,
+			clause: `runs ${service} (pid ${host.process.pid}) with data in ${describeDataDir()}`,
 			next: (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .adviceOnSameServiceName */ .an)(desired, member, host),
 		};
 	}
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host);
 	if (settings !== undefined && !usesRequestedDirectories(desired, member, settings)) {
 		return {
-			clause: `has a unit ${service} that keeps its data in ${place()}`,
+			clause: `has a unit ${service} that keeps its data in ${describeDataDir()}`,
 			next: (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .adviceOnSameServiceName */ .an)(desired, member, host),
 		};
 	}
 	return undefined;
 };
-const dormantEvidence = (desired, observed, member, others = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
-	const found = others(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
-	const [first] = found;
+const stoppedEtcdEvidence = (desired, observed, member, findOthers = _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .dormantOthers */ .n$) => {
+	const conflicts = findOthers(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_10__/* .hostOf */ .w4)(observed, member)).filter(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_4__/* .conflictsWithMember */ ._r);
+	const [first] = conflicts;
 	return first === undefined
 		? undefined
 		: {
 			member: member.name,
 			kind: 'foreign',
 			next: first.next,
-			clause: found.map(({ clause }) => clause).join('; and '),
+			clause: conflicts.map(({ clause }) => clause).join('; and '),
 		};
 };
 const unexplainedListener = ({ etcd }, { links }, { name, peerUrl }, host, hasOurMarker) => {
@@ -2059,8 +2059,8 @@ const usesRequestedDirectories = (desired, member, settings) => {
 	const wanted = (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__/* .memberFlags */ .mR)(desired, member);
 	return ['data-dir', 'wal-dir'].every((flag) => {
 		const { value = '', from } = settings.get(flag);
-		const asked = wanted.find(({ name }) => name === flag)?.value ?? '';
-		return (from === 'flag' || from === 'default') && value === asked;
+		const requested = wanted.find(({ name }) => name === flag)?.value ?? '';
+		return (from === 'flag' || from === 'default') && value === requested;
 	});
 };
 
@@ -2144,7 +2144,7 @@ const nextNameStep = (asked, { hosts, cluster }) => {
 	const isAdmitted = (name) => inForce.every((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(allowed, name));
 	// A name that is turned away already is not let in for the sake of a step.
 	const inUse = members.flatMap((host) => peerNameOn(host) ?? []).filter(isAdmitted);
-	const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowing */ .SL)([...atEnd.split(','), ...inUse, ...names]);
+	const meanwhile = (...names) => atEnd === '' || inForce.length === 0 ? '' : (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .allowedCnValue */ .Xm)([...atEnd.split(','), ...inUse, ...names]);
 	if (isAdmitted((0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(asked.certificates.subject))) {
 		const isReached = inUse.every((name) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsName */ .i4)(atEnd, name));
 		return isReached ? undefined : { kind: 'renew', desired: withAllowed(asked, meanwhile()) };
@@ -2262,11 +2262,11 @@ const clientNameFindings = (desired, { hosts }) => {
 	const members = hostsOfMembers(hosts);
 	const asked = desired.layouts ? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_10__/* .lastFlag */ .p3)(desired.etcd.args, _etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz) : allowedBy(desired);
 	const limits = asked === '' ? [] : [asked ?? '', ...members.flatMap(allowedOn)];
-	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .singlesOut */ .Uu)(allowed, name)));
+	const taken = [...members.map(peerNameOn), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_12__/* .when */ .z)(!desired.layouts, (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .commonNameIn */ .cp)(subject))].filter((name = '') => limits.some((allowed) => (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .admitsNameExplicitly */ .Nd)(allowed, name)));
 	return (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .clientsNamed */ .wV)(clients, taken).map(({ name }) => ({
 		kind: 'client-named-like-members',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutInput */ .qj)('client-certificates'),
-		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .PASSES_FOR_MEMBER */ .ro}`,
+		problem: `${name} ${_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .IMPERSONATES_MEMBER */ .Sj}`,
 		next: `give the client another name; or ${toAllow(desired, '', OPENS).next}`,
 		setsFlags: [_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_8__/* .ALLOWED_CN */ .Dz],
 	}));
@@ -2285,7 +2285,7 @@ const clientNameFindings = (desired, { hosts }) => {
 /* harmony export */   vI: function() { return /* binding */ foreseenCertificate; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(52787);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
@@ -2297,7 +2297,7 @@ const clientNameFindings = (desired, { hosts }) => {
 
 
 const foreseenCertificate = (target, member, trustedPem) => ({
-	path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(target.layout).serverCertificate,
+	path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(target.layout).serverCertificate,
 	mode: '644',
 	owner: 'root',
 	text: target.certificates.issuerPem ?? trustedPem,
@@ -2336,7 +2336,7 @@ const requestedNames = ({ members, certificates }, member) => {
 /* harmony export */   g: function() { return /* binding */ judgeTrust; }
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _pki_ca_bundle_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(3455);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(14839);
 /* harmony import */ var _pki_der_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(52787);
@@ -2374,7 +2374,7 @@ const judgeTrust = (desired, all, now) => {
 		mayRenew,
 		// Members that reject each other cannot be restarted one at a time with another CA file.
 		remedy: haveAllIssuersExpired(hosts, now)
-			? `the members' CA has expired: ${(0,_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__/* .expiredCaAdvice */ .AQ)(layout.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca)}`
+			? `the members' CA has expired: ${(0,_outdated_ca_js__WEBPACK_IMPORTED_MODULE_7__/* .expiredCaAdvice */ .AQ)(layout.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca)}`
 			: 'set ca-cert and ca-key to a CA that all members trust',
 		findings: refused.map(({ member }) => ({
 			kind: 'ca-still-in-use',
@@ -2921,7 +2921,7 @@ const membershipFindings = (desired, observed) => observed.cluster === undefined
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
 /* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(9568);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(79863);
@@ -3041,7 +3041,7 @@ const openUnitWarnings = ({ layout }, { service }) => {
 	// The unit of a masked service is a link to /dev/null.
 	if (service.unit === undefined || service.loadState === 'masked')
 		return [];
-	const [{ mode, owner }, path] = [service.unit, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
+	const [{ mode, owner }, path] = [service.unit, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout)];
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_18__/* .when */ .z)(owner !== 'root' || (Number.parseInt(mode, 8) & 0o002) !== 0, `${path} has mode 0${mode} and belongs to ${owner}, so another user could have systemd run anything as root; ${(0,_checks_ownership_advice_js__WEBPACK_IMPORTED_MODULE_9__/* .giveToRootAdvice */ .l)(path)}`);
 };
 const renewalCoversRejectedSources = ({ members, certificates }, member, host) => {
@@ -3098,7 +3098,7 @@ const decideRenewal = ({ certificates }, { files: { serverCertificate: certifica
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(51286);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_settings_tls_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16887);
@@ -3141,7 +3141,7 @@ const differentCaCause = ({ layout }, host, hosts) => {
 	return {
 		kind: 'different-ca',
 		problem: 'uses a different CA than all other members, so they reject each other',
-		next: `replace ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
+		next: `replace ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout).ca} there with a copy from another member and run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl restart ${layout.serviceName}`} there; then run again: it gets a new certificate`,
 	};
 };
 const listedWithOtherScheme = ({ cluster, offlineData = [] }, { member, host }) => {
@@ -3585,8 +3585,8 @@ var advised_command = __webpack_require__(81367);
 var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/facts/clock.ts
 var clock = __webpack_require__(94196);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/cluster/sizes.ts
 var sizes = __webpack_require__(49024);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
@@ -3699,7 +3699,7 @@ const etcdctlCheck = {
 			{
 				kind: 'program-missing',
 				problem: 'it has no etcdctl, which is needed to check its member before and after a restart',
-				next: `copy the etcdctl of another member to ${(0,places/* folderOf */.yS)(adopted.program.path)} there`,
+				next: `copy the etcdctl of another member to ${(0,paths/* parentOf */.gN)(adopted.program.path)} there`,
 			},
 		]
 		: [],
@@ -3768,7 +3768,7 @@ const closedFoldersCheck = {
 	find: ({ desired: { layout }, host: { offers }, works }) => {
 		// An interrupted run may have left the WAL directory owned by root. The next run transfers it to the
 		// service user.
-		const handedOver = layout.isLogInWalDir ? (0,places/* folderOf */.yS)(layout.walDir) : '';
+		const handedOver = layout.isLogInWalDir ? (0,paths/* parentOf */.gN)(layout.walDir) : '';
 		const closed = (offers?.closed ?? []).filter(({ of, path }) => layout.adopted ? of === 'bin' && works.has('install') : path !== handedOver);
 		return [...new Map(closed.map(({ path, how }) => [path, how]))]
 			.sort(([a], [b]) => a.length - b.length)
@@ -3988,7 +3988,7 @@ const privatePathsCheck = {
 	stops: ['bootstrap', 'restart', 'install', 'renew', 'correct', 'backup'],
 	find: ({ desired, host: { exposed = [] }, works, snapshotOf }) => {
 		// Root follows no link in the data directories of an adopted member (sh/lib/user-owned-paths.sh).
-		const leavesData = (0,places/* hasForeignDirectories */.Kw)(desired.layout);
+		const leavesData = (0,paths/* hasForeignDirectories */.Kw)(desired.layout);
 		const relevant = exposed
 			.filter(({ of }) => !(leavesData && (of === 'data' || of === 'wal')))
 			.filter(({ of }) => works.has('backup') ? BACKUP_DIRECTORIES.has(of) : of !== 'snapshot' || snapshotOf !== undefined);
@@ -4029,7 +4029,7 @@ const sharedCaFileCheck = {
 	name: 'CA file of Kubernetes',
 	stops: ['bootstrap', 'restart'],
 	find: ({ desired: { layout, certificates }, host: { files, kubernetesCertificates = [] } }) => {
-		const theirs = kubernetesCertificates.find((path) => (0,places/* folderOf */.yS)(path) === layout.caDir);
+		const theirs = kubernetesCertificates.find((path) => (0,paths/* parentOf */.gN)(path) === layout.caDir);
 		if (theirs === undefined || layout.adopted || !files.ca || certificates.caPem === '')
 			return [];
 		const [present, wanted] = [files.ca.text, certificates.caPem];
@@ -4133,7 +4133,7 @@ const describeMembershipEffect = (stages) => {
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
@@ -4215,8 +4215,8 @@ const changedIdentityFlags = (desired, member, host) => {
 	return Object.keys(IDENTITY_FLAGS)
 		.map((flag) => ({
 		flag,
-		from: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(settings.value(flag)),
-		to: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(wanted.find(({ name }) => name === flag)?.value ?? ''),
+		from: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTrailingSlashes */ .A$)(settings.value(flag)),
+		to: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTrailingSlashes */ .A$)(wanted.find(({ name }) => name === flag)?.value ?? ''),
 	}))
 		.filter(({ from, to }) => from !== to);
 };
@@ -4825,11 +4825,11 @@ const planBackup = (desired, observed) => {
 	const refusal = agreeing ? undefined : (0,_blocked_js__WEBPACK_IMPORTED_MODULE_5__/* .refusalOfDivergence */ .SM)(observed);
 	if (refusal !== undefined)
 		return refusal;
-	const old = (0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithOutdatedList */ .Y)(observed);
+	const outdated = (0,_members_outdated_list_js__WEBPACK_IMPORTED_MODULE_10__/* .membersWithOutdatedList */ .Y)(observed);
 	const healthy = (cluster ? snapshotSources(desired, observed, cluster) : []).filter(({ member }) => agreeing?.includes(member.name) ?? true);
 	const sources = (0,_checks_database_js__WEBPACK_IMPORTED_MODULE_9__/* .preferringIntactData */ .EM)(healthy);
-	// A member whose raft works with old members may have missed writes.
-	const upToDate = sources.filter(({ member }) => !old.some((entry) => entry.member === member.name));
+	// A member whose raft uses an outdated member list may have missed writes.
+	const upToDate = sources.filter(({ member }) => !outdated.some((entry) => entry.member === member.name));
 	const source = (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .followerFirst */ .dj)(upToDate) ?? (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_13__/* .followerFirst */ .dj)(sources);
 	if (cluster === undefined || source === undefined) {
 		const ifDown = 'there is no healthy member to take a snapshot from';
@@ -4856,7 +4856,7 @@ const planBackup = (desired, observed) => {
 		...backupWarnings(observed, cluster),
 		...divergenceWarnings(cluster, agreeing ?? []),
 		...restoreReleaseWarnings(source.status.version),
-		...old.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OLD_MEMBERS_ADVICE */ .Hw}`),
+		...outdated.map(({ member, says }) => `${member} ${says}; ${_cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_3__/* .OUTDATED_LIST_ADVICE */ .Pi}`),
 	];
 	const compared = observed.source;
 	const notes = [
@@ -5042,7 +5042,7 @@ const planOldDataRemoval = ({ removeOldDataMs: maxAgeMs }, observed) => {
 /* harmony export */   mR: function() { return /* binding */ releaseDifferences; }
 /* harmony export */ });
 /* unused harmony exports certificateDifferences, processDifferences */
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(98898);
 /* harmony import */ var _pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(14839);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(79863);
@@ -5067,7 +5067,7 @@ const certificateDifferences = (desired, member, host, now) => [
 	...keyDifferences(desired, host.files.serverKey),
 ];
 const caDifferences = ({ certificates, layout }, file) => {
-	const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca;
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca;
 	if (file === undefined)
 		return [{ aspect: 'ca', detail: `there is no ${path}` }];
 	// Without `ca-cert` nothing is asked of the CA.
@@ -5086,7 +5086,7 @@ const describeCaMismatch = (text, { caPem, caChange }) => {
 	].join(', and ');
 };
 const leafDifferences = ({ members, certificates, layout }, member, { files: { ca, serverCertificate: certificate } }, now) => {
-	const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate;
 	if (certificate === undefined)
 		return [{ aspect: 'certificate', detail: `there is no ${path}` }];
 	const foreseen = (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .whyReplaceForeseenCertificate */ .JY)(certificate, { members, certificates }, member);
@@ -5107,7 +5107,7 @@ const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { file
 		return [
 			{
 				aspect: 'certificate',
-				detail: `etcd exited because it cannot use its key with ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate}: ${pairRefused}`,
+				detail: `etcd exited because it cannot use its key with ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate}: ${pairRefused}`,
 			},
 		];
 	}
@@ -5115,17 +5115,17 @@ const servedCertificateDifferences = ({ layout }, { clientUrl, peerUrl }, { file
 		return [];
 	const url = service.activeState === 'active' ? clientUrl : peerUrl;
 	if (handshake.kind === 'broken') {
-		const detail = `${url} aborts every TLS handshake: its key and ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} may not match`;
+		const detail = `${url} aborts every TLS handshake: its key and ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} may not match`;
 		return [{ aspect: 'certificate', detail }];
 	}
 	const serial = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_1__/* .readCertificate */ .w$)(files.serverCertificate?.text ?? '')?.serial.replace(/^0+/, '');
 	if (serial === undefined || serial === handshake.serial)
 		return [];
-	const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} has ${serial}`;
+	const detail = `${url} serves a certificate with serial ${handshake.serial}, and ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverCertificate} has ${serial}`;
 	return [{ aspect: 'certificate', detail }];
 };
 const keyDifferences = ({ layout }, key) => {
-	const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey;
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey;
 	if (key === undefined)
 		return [{ aspect: 'certificate', detail: `there is no ${path}` }];
 	return [
@@ -5161,7 +5161,7 @@ const processDifferences = (desired, host, asked) => {
 	const { release, layout } = desired;
 	const isBootstrap = asked.phase !== 'cluster';
 	const etcd = host.binaries.etcd;
-	const name = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout);
+	const name = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout);
 	const differs = (detail, aspect = 'process') => ({ aspect, detail });
 	if (isBootstrap && process === undefined)
 		return [];
@@ -5175,7 +5175,7 @@ const processDifferences = (desired, host, asked) => {
 		? []
 		: (0,_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .flagChanges */ .Ut)(process.argv, asked.wanted, { isBootstrap });
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcd?.version === release.version && (otherBinary || otherVersion), differs(`runs a different binary than the one at ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`)),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(etcd?.version === release.version && (otherBinary || otherVersion), differs(`runs a different binary than the one at ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd')}`)),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(flags.length > 0, differs(`its flags differ from those in its unit: ${flags.join(', ')}`, 'flags')),
 		// A bootstrap rewrites and reloads the unit once the member is active.
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(service.needsReload && asked.phase !== 'formed' && !unitNeedsRestart(asked), differs(`systemd has not read the latest ${name}, and it may run with an older one`)),
@@ -5193,7 +5193,7 @@ const releaseDifferences = ({ release, layout }, host) => {
 	const aspect = host.binaries.etcd?.version === release.version ? 'tools' : 'release';
 	return names.flatMap((name) => {
 		const binary = host.binaries[name];
-		const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, name);
+		const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, name);
 		if (binary === undefined)
 			return [{ aspect, detail: `there is no ${path}` }];
 		// A tool's version may be unknown, to save starting it. etcd itself is always asked.
@@ -5279,7 +5279,7 @@ const userDifferences = ({ layout: { serviceUser } }, { userExists, account }) =
 });
 const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_7__/* .when */ .z)(unitFileState !== 'enabled', {
 	aspect: 'boot',
-	detail: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${unitFileState || 'not there'}, not enabled`,
+	detail: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} is ${unitFileState || 'not there'}, not enabled`,
 });
 
 
@@ -5295,14 +5295,14 @@ const bootDifferences = ({ layout }, { service: { unitFileState } }) => (0,_find
 /* harmony export */ });
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(77598);
 /* harmony import */ var node_crypto__WEBPACK_IMPORTED_MODULE_0___default = /*#__PURE__*/__webpack_require__.n(node_crypto__WEBPACK_IMPORTED_MODULE_0__);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_hidden_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(45084);
 
 
 
 const unitChange = ({ layout }, { member, service }, after) => ({
 	member,
-	path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout),
+	path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitPath */ ._c)(layout),
 	before: service.unit === undefined ? '' : sha256(service.unit.text),
 	after: sha256(after),
 	diff: diffLines(service.unit?.text ?? '', after),
@@ -5657,7 +5657,7 @@ const committedHosts = (hosts) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(10682);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(70640);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(68763);
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(7234);
@@ -5675,7 +5675,7 @@ const isTakeOverByInputs = (desired, hosts) => {
 	const gives = (...inputs) => inputs.some((input) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .isGiven */ .qR)(desired, input));
 	const isAtOurPlaces = ({ files, binaries, service: { dropIns = [] } }) => files.serverCertificate !== undefined &&
 		binaries.etcd !== undefined &&
-		!dropIns.includes((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn);
+		!dropIns.includes((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(layout).dropIn);
 	const hasOurUser = theirs.every(({ dataDir }) => dataDir.owner === layout.serviceUser);
 	const isAsked = hosts.some(hostHasOurUnit) ||
 		gives('service-user') ||
@@ -5700,7 +5700,7 @@ const placesToSearchFor = (desired, observed, given) => {
 
 /***/ }),
 
-/***/ 63161:
+/***/ 79827:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 
@@ -5803,16 +5803,16 @@ const refusalOfClusterState = ({ etcd, health }, observed, situation) => {
 			? refuse('cluster-state is new, but there is a cluster already', 'set cluster-state to auto, or give other hosts')
 			: undefined;
 	}
-	const there = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished';
+	const actualState = situation.kind === 'fresh' ? 'there is no cluster' : 'its bootstrap was never finished';
 	if (etcd.clusterState === 'existing') {
-		return refuse(`cluster-state is existing, but ${there}`, 'set cluster-state to auto to bootstrap, or check hosts');
+		return refuse(`cluster-state is existing, but ${actualState}`, 'set cluster-state to auto to bootstrap, or check hosts');
 	}
 	if (health.expectClusterId === '' || observed.cluster !== undefined)
 		return undefined;
 	const destroyed = (0,data_history/* firstDestroyedMember */.O)(observed.hosts);
 	return destroyed?.clusterId === health.expectClusterId
 		? refuse(`expect-cluster-id is set to cluster ${destroyed.clusterId}, which was destroyed`, `run the restore operation to bring it back, or leave expect-cluster-id out to bootstrap an empty cluster; unless it was deleted, its last data is in ${(0,src_text/* visibleLine */.P8)(destroyed.dataDir)}/member.removed-${destroyed.clusterId}-*`)
-		: refuse(`expect-cluster-id is set to cluster ${health.expectClusterId}, but ${there}`, 'leave expect-cluster-id out to bootstrap, or check hosts');
+		: refuse(`expect-cluster-id is set to cluster ${health.expectClusterId}, but ${actualState}`, 'leave expect-cluster-id out to bootstrap, or check hosts');
 };
 
 // EXTERNAL MODULE: ./src/plan/bootstrap/evidence.ts
@@ -5821,8 +5821,8 @@ var bootstrap_evidence = __webpack_require__(29733);
 var advised_command = __webpack_require__(81367);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var cluster_places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/cluster/status/answers.ts
 var answers = __webpack_require__(51286);
 // EXTERNAL MODULE: ./src/cluster/version.ts
@@ -5865,8 +5865,8 @@ var state_versions = __webpack_require__(80572);
 var release_and_token = __webpack_require__(18860);
 // EXTERNAL MODULE: ./src/plan/members/plan-members.ts
 var plan_members = __webpack_require__(12762);
-// EXTERNAL MODULE: ./src/plan/members/who-joins-and-leaves.ts
-var who_joins_and_leaves = __webpack_require__(93752);
+// EXTERNAL MODULE: ./src/plan/members/membership-change.ts
+var membership_change = __webpack_require__(93956);
 ;// CONCATENATED MODULE: ./src/plan/members/move-data.ts
 
 
@@ -5900,18 +5900,18 @@ const findDataMoves = (desired, observed) => {
 	const { cluster } = observed;
 	if (cluster === undefined || desired.moveData !== true)
 		return [];
-	const to = { data: desired.layout.dataDir, log: (0,cluster_places/* walFolder */.F9)(desired.layout) };
-	const found = desired.members.flatMap((member) => {
+	const to = { data: desired.layout.dataDir, log: (0,paths/* walDirFlag */.iE)(desired.layout) };
+	const candidates = desired.members.flatMap((member) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-		// Moving the data of another tool's member would write our unit. Its differences name `layout: own`.
+		// A move would replace an adopted member's unit. The refusal for such a member advises `layout: own`.
 		const from = (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted ? undefined : currentDirectories(host);
 		if (from === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) === undefined)
 			return [];
 		const moves = movesBetween(from, to);
-		const waits = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host);
-		return (0,plan_findings/* when */.z)(moves.length > 0 || waits, { member, moves });
+		const isLeftStopped = host.service.activeState === 'inactive' && hasOwnData(desired, cluster, member, host);
+		return (0,plan_findings/* when */.z)(moves.length > 0 || isLeftStopped, { member, moves });
 	});
-	return found.some(({ moves }) => moves.length > 0) ? found : [];
+	return candidates.some(({ moves }) => moves.length > 0) ? candidates : [];
 };
 const refusalWithoutMoveData = (desired, observed) => {
 	const { cluster } = observed;
@@ -5919,7 +5919,7 @@ const refusalWithoutMoveData = (desired, observed) => {
 		return undefined;
 	const { members, leaving = [], prune, layout } = desired;
 	const elsewhere = findDataMoves({ ...desired, moveData: true }, observed).filter(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
-	if (elsewhere.length === 0 || (0,who_joins_and_leaves/* membershipChange */.pA)(desired, observed))
+	if (elsewhere.length === 0 || (0,membership_change/* membershipChange */.pA)(desired, observed))
 		return undefined;
 	const changesMembers = prune === true || leaving.length > 0 || members.some(({ peerUrl }) => !(0,member_list/* listedAt */.PL)(cluster, peerUrl));
 	const dataDirs = members
@@ -5949,10 +5949,10 @@ const currentDirectories = (host) => {
 };
 const movesBetween = (from, to) => {
 	const inside = `${to.data}/member/wal`;
-	const [now, then] = [from.log || inside, to.log || inside];
+	const [oldWal, newWal] = [from.log || inside, to.log || inside];
 	return [
 		...(from.data === to.data ? [] : [[`${from.data}/member`, `${to.data}/member`]]),
-		...(now === then ? [] : [[now, then]]),
+		...(oldWal === newWal ? [] : [[oldWal, newWal]]),
 	];
 };
 const planDataMoves = (desired, observed, relocated) => {
@@ -5960,7 +5960,7 @@ const planDataMoves = (desired, observed, relocated) => {
 	const moving = relocated.flatMap(({ member, moves }) => (moves.length > 0 ? [member.name] : []));
 	const staying = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name, peerUrl }) => !names.includes(name) && (0,member_list/* listedAt */.PL)(observed.cluster, peerUrl) !== undefined);
 	const hosts = relocated.map(({ member }) => (0,state_hosts/* hostOf */.w4)(observed, member));
-	const runs = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
+	const runningVersion = (0,cluster_version/* lowestVersion */.fN)(hosts.map((host) => (0,state_versions/* servedVersion */.aw)(host, observed.cluster)));
 	const findings = [
 		...hosts.flatMap((host) => missingDataFindings(desired, host)),
 		...relocated.flatMap(({ member, moves }) => moves.length > 0 ? (0,checks/* reworkFindings */.tJ)(desired, observed, member) : []),
@@ -5968,16 +5968,16 @@ const planDataMoves = (desired, observed, relocated) => {
 		...learnerDuringMoveFindings(observed.cluster),
 		...listedElsewhereFindings(desired, observed),
 		// The members are started again on the release that they had.
-		...(runs === ''
+		...(runningVersion === ''
 			? []
-			: (0,release_and_token/* unknownFlagFindings */.z$)(desired, runs, 'move the data first, and set it in a run after that')),
+			: (0,release_and_token/* unknownFlagFindings */.z$)(desired, runningVersion, 'move the data first, and set it in a run after that')),
 		...relocated.flatMap(({ member }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), (0,environment/* flagValueFindings */.ej)(desired, member, (0,state_hosts/* hostOf */.w4)(observed, member)))),
 		...(0,plan_members/* memberChangeFindings */.d)(desired, observed, {
 			staying,
 			joining: [],
 			leaving: [],
 			findings: [],
-			asked: '',
+			requestedVersion: '',
 		}),
 		...notInHostsDuringMoveFindings(desired, observed, observed.cluster),
 		...(0,downtime/* downtimeFindings */.C)(desired.roll, {
@@ -6013,10 +6013,10 @@ const planDataMoves = (desired, observed, relocated) => {
 		],
 	};
 };
-const WITH_OLD_DIRECTORIES = { asBefore: ['data-dir', 'wal-dir'], isFirst: true };
-const ADDRESS_FIRST = {
+const DEPLOY_WITH_OLD_DIRECTORIES = { asBefore: ['data-dir', 'wal-dir'], isFirst: true };
+const CHANGE_ADDRESS_FIRST = {
 	next: 'its name is in hosts with another address: first deploy with the old data-dir and wal-dir, then move the data',
-	advice: WITH_OLD_DIRECTORIES,
+	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 };
 const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.members
 	.filter((row) => !(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some(({ peerUrl }) => (0,member_list/* listedAt */.PL)(cluster, peerUrl) === row))
@@ -6025,8 +6025,11 @@ const notInHostsDuringMoveFindings = (desired, observed, cluster) => cluster.mem
 	about: { kind: 'listed', row },
 	problem: 'is in the member list but not in hosts, and data is moved only while every member can be checked',
 	next: 'add its host to hosts; if it is permanently lost, first deploy with prune and the old data-dir and wal-dir',
-	...((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,member_list/* seemsMeantBy */.u5)(member, row)) && ADDRESS_FIRST),
-	...(desired.prune === true ? { advice: WITH_OLD_DIRECTORIES } : (0,surplus_members/* remedyWithoutData */.LE)(observed, row)),
+	...((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).some((member) => (0,member_list/* seemsMeantBy */.u5)(member, row)) &&
+		CHANGE_ADDRESS_FIRST),
+	...(desired.prune === true
+		? { advice: DEPLOY_WITH_OLD_DIRECTORIES }
+		: (0,surplus_members/* remedyWithoutData */.LE)(observed, row)),
 	...(0,member_list/* remedyAtOldPort */.Wd)(desired, row),
 }));
 const listedElsewhereFindings = (desired, observed) => desired.members
@@ -6037,7 +6040,7 @@ const listedElsewhereFindings = (desired, observed) => desired.members
 	about: (0,plan_plan/* aboutMembers */.zp)(name),
 	problem: `is listed at ${peerUrl} but does not listen there yet, and data is moved only while all members reach each other`,
 	next: 'first deploy with the old data-dir and wal-dir, which restarts it there',
-	advice: WITH_OLD_DIRECTORIES,
+	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 }));
 const learnerDuringMoveFindings = ({ members }) => members
 	.filter(({ isLearner }) => isLearner)
@@ -6046,7 +6049,7 @@ const learnerDuringMoveFindings = ({ members }) => members
 	about: { kind: 'listed', row },
 	problem: 'is a learner, and data is moved only while every member votes',
 	next: 'first deploy with the old data-dir and wal-dir: it is promoted if it is in hosts, and removed with leave or prune',
-	advice: WITH_OLD_DIRECTORIES,
+	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 }));
 const moveTargetExistsFindings = ({ member, moves }, { process, unitHolds = [], dataFolders = [] }) => {
 	const isAtSource = (from) => process !== undefined || unitHolds.some((dir) => from === dir || from === `${dir}/member`);
@@ -6065,22 +6068,22 @@ const missingDataFindings = ({ layout }, { member, hasMemberData, unitHolds }) =
 	about: (0,plan_plan/* aboutMembers */.zp)(member),
 	problem: `has no data in its old directory or in ${layout.dataDir}`,
 	next: 'if a run was interrupted while it moved this data, repeat that run first; otherwise bring its disk back (is it mounted?); if it is permanently lost, deploy with the old data-dir and wal-dir, which replaces the member, and move the data after that',
-	advice: WITH_OLD_DIRECTORIES,
+	advice: DEPLOY_WITH_OLD_DIRECTORIES,
 });
 const planAddressCorrection = (desired, observed, moved) => {
 	const unlisted = moved.filter(({ member, row, up }) => {
 		const settings = (0,settings_settings/* runningSettings */.t)((0,state_hosts/* hostOf */.w4)(observed, member));
 		if (!up || settings === undefined)
 			return false;
-		// Its host has reverted a restart with TLS, or the run ended before that restart.
+		// The host may have rolled back the restart with TLS, or the run may have ended before that restart.
 		if ((0,moved_members/* changesOnlyScheme */.NV)({ member, row })) {
 			const listeners = (0,tls/* urlsInEffect */.bv)(settings.known, 'listen-peer-urls');
 			return listeners.some((url) => (0,cluster_member/* isPlainUrl */.Aj)(url) === (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl));
 		}
-		const isIn = (flag) => (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls: settings.urls(flag) }, member.peerUrl);
+		const flagHasPeerUrl = (flag) => (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls: settings.urls(flag) }, member.peerUrl);
 		// A member with TLS that listens on all addresses may not have a certificate for the new one yet.
-		const isPlain = (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl) && isIn('initial-advertise-peer-urls');
-		return isPlain ? (0,settings_settings/* listensAt */.Ag)(settings, member.peerUrl) : isIn('listen-peer-urls');
+		const isPlain = (0,cluster_member/* isPlainUrl */.Aj)(member.peerUrl) && flagHasPeerUrl('initial-advertise-peer-urls');
+		return isPlain ? (0,settings_settings/* listensAt */.Ag)(settings, member.peerUrl) : flagHasPeerUrl('listen-peer-urls');
 	});
 	if (unlisted.length === 0)
 		return undefined;
@@ -6118,40 +6121,41 @@ const planUnfinishedMoves = (desired, observed) => {
 		notes: ['a move is kept if the member serves from its new directory; otherwise the data is moved back'],
 	};
 };
-const planLearnersAndLostMembers = (asked, seen, now) => {
-	const { cluster } = seen;
+const planLearnersAndLostMembers = (requested, actual, now) => {
+	const { cluster } = actual;
 	if (cluster === undefined)
 		return undefined;
-	const learner = learnerOf(asked, seen);
-	const observed = withDataInUnitDirectories(seen);
-	const { leaving = [], ...inputs } = asked;
+	const learner = learnerOf(requested, actual);
+	const observed = withDataInUnitDirectories(actual);
+	const { leaving = [], ...inputs } = requested;
 	const desired = {
 		...inputs,
-		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(asked, (0,state_hosts/* hostOf */.w4)(seen, learner)) : asked.layout,
-		members: asked.members.filter((member) => {
-			const memberId = (0,state_hosts/* hostOf */.w4)(seen, member).dataOf?.memberId;
+		layout: learner ? (0,bootstrap_evidence/* layoutInUnit */.CR)(requested, (0,state_hosts/* hostOf */.w4)(actual, learner)) : requested.layout,
+		members: requested.members.filter((member) => {
+			const memberId = (0,state_hosts/* hostOf */.w4)(actual, member).dataOf?.memberId;
 			return (0,member_list/* listedAt */.PL)(cluster, member.peerUrl) ?? cluster.members.some(({ id }) => id === memberId);
 		}),
 	};
-	const change = (0,who_joins_and_leaves/* membershipChange */.pA)({ ...desired, leaving }, observed);
+	const change = (0,membership_change/* membershipChange */.pA)({ ...desired, leaving }, observed);
 	if (change === undefined)
 		return undefined;
-	const later = change.leaving.filter(({ up, votes }) => up && votes);
-	const first = change.leaving.filter((entry) => entry.listed && !later.includes(entry));
-	if (change.joining.length + first.length === 0 || later.some(({ reached }) => !reached))
+	const removeLater = change.leaving.filter(({ up, votes }) => up && votes);
+	const removeNow = change.leaving.filter((entry) => entry.listed && !removeLater.includes(entry));
+	if (change.joining.length + removeNow.length === 0 || removeLater.some(({ reached }) => !reached))
 		return undefined;
-	const waiting = later.map(({ member }) => member);
+	const waiting = removeLater.map(({ member }) => member);
 	const target = {
 		...desired,
 		members: [...desired.members, ...waiting],
-		leaving: first.flatMap(({ member, reached }) => (reached ? [member] : [])),
+		leaving: removeNow.flatMap(({ member, reached }) => (reached ? [member] : [])),
 	};
-	const step = { ...change, staying: [...change.staying, ...waiting], leaving: first };
+	const step = { ...change, staying: [...change.staying, ...waiting], leaving: removeNow };
 	const planned = (0,plan_members/* planMembers */.v)(target, observed, step, now);
-	return ((learner && distrustsCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) || planned);
+	return ((learner && hasUntrustedCa(planned) && planWithCasOfLearner(learner, target, observed, step, now)) ||
+		planned);
 };
 const learnerOf = ({ members }, { cluster }) => members.find(({ peerUrl }) => cluster && (0,member_list/* listedAt */.PL)(cluster, peerUrl)?.isLearner);
-const distrustsCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
+const hasUntrustedCa = ({ plan }) => plan.kind === 'blocked' && plan.findings.some(({ kind }) => kind === 'new-ca-not-trusted');
 const planWithCasOfLearner = (learner, ...[desired, observed, change, now]) => {
 	const caPem = (0,state_hosts/* hostOf */.w4)(observed, learner).files.ca?.text;
 	if (caPem === undefined)
@@ -6179,28 +6183,28 @@ var stages_change = __webpack_require__(58699);
 var old_unit = __webpack_require__(28903);
 // EXTERNAL MODULE: ./src/plan/new-layout/obstacles.ts + 1 modules
 var obstacles = __webpack_require__(72142);
-;// CONCATENATED MODULE: ./src/plan/new-layout/unlike-members.ts
+;// CONCATENATED MODULE: ./src/plan/new-layout/inconsistent-members.ts
 
 
 
 
 
 
-const unlikeMemberFindings = ({ members }, observed) => {
-	const theirs = members.flatMap((member) => {
+const inconsistentMemberFindings = ({ members }, observed) => {
+	const foreign = members.flatMap((member) => {
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		const { adopted } = host;
 		const urls = observed.cluster?.members.find(({ name }) => name === member.name)?.clientUrls ?? [];
 		if (adopted === undefined || (0,current_member/* managerOf */.dM)(host) === 'etcd-deploy' || urls.length === 0)
 			return [];
-		return { name: member.name, unit: (0,cluster_places/* unitName */.Cq)(adopted.layout), ports: [...new Set(urls.map(cluster_member/* portOf */.HM))] };
+		return { name: member.name, unit: (0,paths/* unitName */.Cq)(adopted.layout), ports: [...new Set(urls.map(cluster_member/* portOf */.HM))] };
 	});
-	const areAlike = theirs.every((one) => theirs.every(({ unit, ports }) => unit === one.unit && ports.some((port) => one.ports.includes(port))));
-	const each = theirs.map(({ name, unit, ports }) => `${name} has ${unit} and ${ports.join(' or ')}`);
+	const areAlike = foreign.every((one) => foreign.every(({ unit, ports }) => unit === one.unit && ports.some((port) => one.ports.includes(port))));
+	const descriptions = foreign.map(({ name, unit, ports }) => `${name} has ${unit} and ${ports.join(' or ')}`);
 	return (0,plan_findings/* when */.z)(!areAlike, {
 		about: plan_plan/* ABOUT_CLUSTER */.Dw,
 		kind: 'layout-with-unlike-members',
-		problem: `its members differ in service name or client port: ${each.join(', ')}`,
+		problem: `its members differ in service name or client port: ${descriptions.join(', ')}`,
 		next: "this action's layout has the same service name, ports and directories on all hosts: first make them the same with the tool that set the members up, or leave layout out to keep them as they are",
 	});
 };
@@ -6236,29 +6240,29 @@ const isLayoutPending = ({ members }, observed) => members.some((member) => (0,s
 const planNewLayout = (current, request, observed, now) => {
 	const version = observed.cluster?.statuses?.[0]?.version ?? '';
 	const target = { ...current, release: { ...current.release, version } };
-	const plan = (0,blocked/* blockedIfAny */.mV)(REFUSED, unlikeMemberFindings(request, observed)) ??
+	const plan = (0,blocked/* blockedIfAny */.mV)(REFUSED, inconsistentMemberFindings(request, observed)) ??
 		(0,blocked/* blockedIfAny */.mV)(REFUSED, (0,obstacles/* clusterObstacles */.rr)(request, observed)) ??
 		planLayoutRestarts(target, observed, now);
 	if (plan.kind === 'ready')
 		return { plan, desired: target };
 	const { members, leaving } = request;
 	const desired = { ...target, members, ...(leaving && { leaving }) };
-	// A member that an interrupted run has left half-way is an obstacle only until it is reverted.
+	// A member that an interrupted run left half-changed is an obstacle only until it is rolled back.
 	const isInterrupted = observed.hosts.some(({ unconfirmed }) => unconfirmed);
-	return { plan: isInterrupted ? planLeftovers(desired, observed) : plan, desired };
+	return { plan: isInterrupted ? planUnconfirmedChanges(desired, observed) : plan, desired };
 };
 const REFUSED = 'the layout of the members cannot be changed now';
-const planLeftovers = (desired, observed) => ({
+const planUnconfirmedChanges = (desired, observed) => ({
 	kind: 'ready',
 	units: [],
 	stages: (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }),
 	summary: 'confirm or roll back what an earlier run left unconfirmed',
 });
 const planLayoutRestarts = (target, observed, now) => {
-	const moves = target.members.flatMap((member) => layoutMoveOf(target, observed, member, now) ?? []);
-	const changes = moves.map(({ change }) => change);
+	const layoutChanges = target.members.flatMap((member) => planLayoutChange(target, observed, member, now) ?? []);
+	const changes = layoutChanges.map(({ change }) => change);
 	const voters = (0,change_quorum/* judgeQuorum */.BI)(target, observed, changes, changes);
-	const evidence = target.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(target, observed, member));
+	const evidence = target.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(target, observed, member));
 	const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence }) ??
 		(0,blocked/* blockedIfAny */.mV)(REFUSED, [
 			...changes.flatMap(({ member, findings }) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(member.name), findings)),
@@ -6271,7 +6275,7 @@ const planLayoutRestarts = (target, observed, now) => {
 	if (refusal)
 		return refusal;
 	const { clusterId } = observed.cluster;
-	const destinations = moves.map(({ destination }) => destination);
+	const destinations = layoutChanges.map(({ destination }) => destination);
 	const snapshotOn = (0,stages_change/* snapshotBeforeRoll */.Pt)((0,stages_change/* snapshotMember */.Bj)(target, changes, false));
 	return {
 		kind: 'ready',
@@ -6300,7 +6304,7 @@ const withServiceUser = ({ account, ...host }) => ({
 		account: { ...account, groupExists: account.groupExists || account.isUnfinished === true },
 	}),
 });
-const layoutMoveOf = (target, observed, member, now) => {
+const planLayoutChange = (target, observed, member, now) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 	if (!(0,state_adopted/* isAdopted */.YP)(host) || host.destination === undefined)
 		return undefined;
@@ -6322,7 +6326,7 @@ const layoutMoveOf = (target, observed, member, now) => {
 		leads: observed.cluster?.statuses?.some((status) => status.member === member.name && status.isLeader) ?? false,
 		mendsLinks: undefined,
 		version: target.release.version,
-		parts: new Map([['layout', describeMove(target, host)]]),
+		parts: new Map([['layout', describeLayoutChange(target, host)]]),
 		correct: [],
 		tools: [],
 		renew: [],
@@ -6338,22 +6342,22 @@ const layoutMoveOf = (target, observed, member, now) => {
 	};
 	return { change, destination: { member, host: destination, differences } };
 };
-const describeMove = ({ layout: to }, host) => {
+const describeLayoutChange = ({ layout: to }, host) => {
 	const { adopted } = host;
 	const { layout: from } = adopted;
-	const places = [
-		['service', (0,cluster_places/* unitName */.Cq)(from), (0,cluster_places/* unitName */.Cq)(to)],
+	const comparisons = [
+		['service', (0,paths/* unitName */.Cq)(from), (0,paths/* unitName */.Cq)(to)],
 		['user', from.serviceUser, to.serviceUser],
-		['program', (0,cluster_places/* toolPath */.Ou)(from, 'etcd'), (0,cluster_places/* toolPath */.Ou)(to, 'etcd')],
+		['program', (0,paths/* toolPath */.Ou)(from, 'etcd'), (0,paths/* toolPath */.Ou)(to, 'etcd')],
 		['certificates', from.caDir, to.caDir],
 	];
 	return [
 		...(0,plan_findings/* when */.z)((0,current_member/* managerOf */.dM)(host) === 'other-tool', `this action's unit replaces ${adopted.units[0]?.path}`),
-		...places.flatMap(([what, before, after]) => (before === after ? [] : `${what}: ${before} -> ${after}`)),
+		...comparisons.flatMap(([what, before, after]) => before === after ? [] : `${what}: ${before} -> ${after}`),
 		...(0,old_unit/* obsoleteFiles */.jR)(host, to).map((path) => `${path} is removed`),
 	];
 };
-const describeCertificates = ({ layout, certificates: { subject, sans } }) => `${(0,cluster_places/* tlsFilePaths */.kT)(layout).serverCertificate} gets the subject ${(0,der/* formatName */.nD)(subject)}` +
+const describeCertificates = ({ layout, certificates: { subject, sans } }) => `${(0,paths/* tlsFilePaths */.kT)(layout).serverCertificate} gets the subject ${(0,der/* formatName */.nD)(subject)}` +
 	`${sans.length === 0 ? '' : `, and also covers ${sans.join(', ')}`}; the old keys and certificates stay on the hosts`;
 
 // EXTERNAL MODULE: ./src/plan/step.ts
@@ -6437,7 +6441,7 @@ const withCurrent = (part, request, current) => {
 const CURRENT = {
 	addresses: (request, observed) => {
 		const moved = (0,moved_members/* findMovedMembers */.Qh)(request, observed);
-		return moved.length === 0 ? {} : (0,members_networks/* withSourcesKept */.Xh)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
+		return moved.length === 0 ? {} : (0,members_networks/* withSourceAddressesKept */.gp)((0,new_address/* withOldAddresses */.iT)(request, moved), observed);
 	},
 	members: ({ members, leaving = [] }, observed) => {
 		const { cluster } = observed;
@@ -6455,7 +6459,7 @@ const CURRENT = {
 		const kept = (leftOut) => (0,kept_inputs/* keptDirectories */.WG)({ ...request, leftOut }, (0,present_members/* presentMembers */.P6)(request, hosts));
 		const found = kept(cluster_desired/* KEPT_INPUTS */.fe);
 		// An inherited unit does not show whether the directory above its log is etcd's. A given `wal-dir` does.
-		const directories = (0,cluster_places/* walFolder */.F9)(found) === (0,cluster_places/* walFolder */.F9)(request.layout) ? kept(['data-dir']) : found;
+		const directories = (0,paths/* walDirFlag */.iE)(found) === (0,paths/* walDirFlag */.iE)(request.layout) ? kept(['data-dir']) : found;
 		return { layout: { ...request.layout, ...directories } };
 	},
 	// An empty version keeps whatever each member runs.
@@ -6493,7 +6497,7 @@ const withCurrentListeners = (member, host) => {
 	const inUse = (url, flag) => (0,cluster_member/* withScheme */.GV)(url, (0,tls/* urlsInEffect */.bv)(settings, flag).every(cluster_member/* isPlainUrl */.Aj) ? 'http' : 'https');
 	const { listen, ...withoutListen } = member;
 	// Behind NAT, `listen=` says how to reach the member.
-	const isBehindNat = (0,addresses/* standInAddress */.ek)(member) !== undefined &&
+	const isBehindNat = (0,addresses/* substituteAddress */.fm)(member) !== undefined &&
 		!(0,in_force/* socketsOf */.mg)(settings, 'listen-client-urls').some(({ address }) => address === member.address);
 	return {
 		...(isBehindNat ? member : withoutListen),
@@ -6587,16 +6591,18 @@ const moveData = (input) => {
 const changeMembers = (input) => {
 	const { observed, now } = input;
 	const target = withRequestedRelease(input);
-	const change = (0,who_joins_and_leaves/* membershipChange */.pA)(target, observed);
+	const change = (0,membership_change/* membershipChange */.pA)(target, observed);
 	if (change === undefined)
 		return undefined;
-	const evidence = target.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(target, observed, member));
+	const evidence = target.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(target, observed, member));
 	const refusal = refusalOfClusterState(target, observed, { kind: 'existing', evidence });
 	if (refusal)
 		return (0,plan_step/* finalStep */.xu)(refusal, target);
 	const planned = (0,plan_members/* planMembers */.v)(target, observed, change, now);
 	// A learner has its certificate already, and no member can be restarted with a new CA until it votes.
-	const learnerFirst = distrustsCa(planned) && learnerOf(target, observed) && planLearnersAndLostMembers(target, observed, now);
+	const learnerFirst = hasUntrustedCa(planned) &&
+		learnerOf(target, observed) &&
+		planLearnersAndLostMembers(target, observed, now);
 	return stepWithOwnTarget(learnerFirst || planned);
 };
 
@@ -6611,8 +6617,8 @@ var places = __webpack_require__(75480);
 // EXTERNAL MODULE: ./src/plan/locate/search.ts
 var search = __webpack_require__(29292);
 // EXTERNAL MODULE: ./src/plan/state/survivors.ts
-var survivors = __webpack_require__(19018);
-;// CONCATENATED MODULE: ./src/plan/members/needs-our-unit.ts
+var state_survivors = __webpack_require__(19018);
+;// CONCATENATED MODULE: ./src/plan/members/adopted-limits.ts
 
 
 
@@ -6628,29 +6634,29 @@ var survivors = __webpack_require__(19018);
 
 
 
-const OWN_FIRST = 'deploy with the old address and ports and with layout set to own, then change them';
-const NOT_IN_THEIR_LAYOUT = 'this cannot be done in the layout of an adopted cluster';
+const OWN_LAYOUT_ADVICE = 'deploy with the old address and ports and with layout set to own, then change them';
+const ADOPTED_LAYOUT_SUMMARY = 'this cannot be done in the layout of an adopted cluster';
 const fitsPort = (urls, port) => port === undefined || (0,cluster_member/* hasUrlWithPort */.Ly)(urls, port);
-const otherPortsOf = ({ givenLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
+const describePortMismatch = ({ givenLayout = {} }, member, current) => fitsPort([member.peerUrl, ...current.peerUrls], givenLayout.peerPort) &&
 	fitsPort([member.clientUrl, ...current.clientUrls], givenLayout.clientPort)
 	? undefined
 	: `at ${member.peerUrl} and ${member.clientUrl}`;
-const otherAddressOf = (desired, observed, member) => {
+const describeAddressMismatch = (desired, observed, member) => {
 	const host = (0,state_hosts/* hostOf */.w4)(observed, member);
-	// The unit of a stopped member counts only if there is data, unlike that of an unused package.
+	// A unit without data is ignored: it may belong to a package that was never used.
 	const settings = (0,current_member/* currentMemberOn */.Pv)(host)?.holdsData ? (0,settings_settings/* serviceSettings */.xw)(host) : undefined;
 	const { configFile } = settings ?? {};
 	if (configFile?.isRead === false && !(0,search/* isTakeOverByInputs */._)(desired, observed.hosts))
 		return `at the URLs in ${configFile.source}, which are not those of the inputs`;
-	const now = (0,settings_settings/* atAddressIn */.nK)(settings, member);
-	const urls = [now.peerUrl, now.clientUrl];
-	const isOther = (url, at) => (0,cluster_member/* withScheme */.GV)(url, 'https') !== [member.peerUrl, member.clientUrl][at];
-	// With one of these inputs, members with TLS get this action's unit, and with it the new URLs.
+	const current = (0,settings_settings/* atAddressIn */.nK)(settings, member);
+	const urls = [current.peerUrl, current.clientUrl];
+	const differsFromRequested = (url, index) => (0,cluster_member/* withScheme */.GV)(url, 'https') !== [member.peerUrl, member.clientUrl][index];
+	// With any of these inputs, members with TLS get etcd-deploy's unit, and with it the new URLs.
 	const getsOurUnit = ['service-user', 'bin-dir', 'ca-dir', 'hardening'].some((input) => (0,cluster_desired/* isGiven */.qR)(desired, input));
-	// Plain HTTP on loopback is the etcd that a package has started, and no member.
+	// An etcd with plain HTTP on loopback was started by a package, and is not a member.
 	const isElsewhere = urls.every((url) => url.startsWith('https:'))
-		? !getsOurUnit && urls.some(isOther)
-		: urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,places/* isLocalUrl */.Lr)(url) && isOther(url, at));
+		? !getsOurUnit && urls.some(differsFromRequested)
+		: urls.some((url, at) => (0,cluster_member/* isPlainUrl */.Aj)(url) && !(0,places/* isLocalUrl */.Lr)(url) && differsFromRequested(url, at));
 	return isElsewhere ? `at ${urls.join(' and ')}` : undefined;
 };
 const otherUrlFindings = (desired, observed, member) => {
@@ -6658,43 +6664,43 @@ const otherUrlFindings = (desired, observed, member) => {
 	const current = (0,current_member/* currentMemberOn */.Pv)(host);
 	if (current?.managedBy !== 'other-tool')
 		return [];
-	const place = (0,state_adopted/* isAdopted */.YP)(host)
-		? otherPortsOf(desired, member, current)
-		: otherAddressOf(desired, observed, member);
+	const mismatch = (0,state_adopted/* isAdopted */.YP)(host)
+		? describePortMismatch(desired, member, current)
+		: describeAddressMismatch(desired, observed, member);
 	// Closing plain HTTP locks clients out, so no advice does that unless the inputs ask for it.
 	const isPlain = [current.clientUrls[0], current.peerUrls[0]].some((url = '') => (0,cluster_member/* isPlainUrl */.Aj)(url));
 	const canGetOurUnit = isPlain ? desired.tls === 'only' : !(0,state_adopted/* isAdopted */.YP)(host) || (0,state_adopted/* fitsOwnLayout */.N)(host);
-	return (0,plan_findings/* when */.z)(place !== undefined, {
+	return (0,plan_findings/* when */.z)(mismatch !== undefined, {
 		kind: 'adopted-at-other-urls',
 		about: (0,plan_plan/* aboutMembers */.zp)(member.name),
-		problem: `another tool has set up its ${(0,cluster_places/* unitName */.Cq)(host.adopted?.layout ?? desired.layout)} ${place}`,
+		problem: `another tool has set up its ${(0,paths/* unitName */.Cq)(host.adopted?.layout ?? desired.layout)} ${mismatch}`,
 		next: 'list the address and ports that it advertises; to change them, first deploy with those and with layout set to own, and with tls: only if it has plain HTTP; for a second cluster, set another service-name, client-port and peer-port',
 		...(canGetOurUnit && { advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }),
 	});
 };
-const refusalInOtherLayout = (desired, observed) => {
-	const isFound = observed.hosts.some(state_adopted/* isAdopted */.YP);
+const refusalOfAdoptedChange = (desired, observed) => {
+	const isAdoptedCluster = observed.hosts.some(state_adopted/* isAdopted */.YP);
 	const elsewhere = desired.members
-		.filter((member) => !isFound || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w4)(observed, member)))
+		.filter((member) => !isAdoptedCluster || (0,state_adopted/* isAdopted */.YP)((0,state_hosts/* hostOf */.w4)(observed, member)))
 		.flatMap((member) => otherUrlFindings(desired, observed, member));
-	// Other checks explain a foreign etcd on only some hosts of a cluster that was not found.
-	if (elsewhere.length >= (isFound ? 1 : desired.members.length))
-		return (0,blocked/* blocked */.Z5)(NOT_IN_THEIR_LAYOUT, { findings: elsewhere });
-	if (!isFound)
+	// If no cluster was adopted and only some hosts have another etcd, other checks report it.
+	if (elsewhere.length >= (isAdoptedCluster ? 1 : desired.members.length))
+		return (0,blocked/* blocked */.Z5)(ADOPTED_LAYOUT_SUMMARY, { findings: elsewhere });
+	if (!isAdoptedCluster)
 		return undefined;
-	// A drop-in is all that a single member on loopback needs to get peers.
+	// A single member on loopback is exempt: a drop-in is enough to open it to peers.
 	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed).filter(({ member, row }) => (0,cluster_desired/* layoutOf */.aH)(desired, member).adopted &&
 		!(0,moved_members/* changesOnlyScheme */.NV)({ member, row }) &&
 		!(row.peerUrls.every(places/* isLocalUrl */.Lr) && !(0,places/* isLocalUrl */.Lr)(member.peerUrl)));
 	const survivor = observed.offlineData && observed.hosts.find(({ member }) => member === desired.force?.member);
-	const why = survivor && (0,survivors/* whyNotForceable */.ZA)(survivor);
+	const why = survivor && (0,state_survivors/* whyNotForceable */.ZA)(survivor);
 	const findings = [
 		...moved.map(({ member, row }) => ({
 			kind: 'adopted-member-moves',
 			about: (0,plan_plan/* aboutMembers */.zp)(member.name),
 			problem: `holds the data of ${row.name}, which is listed at ${row.peerUrls.join(', ')}; its address is in the files and certificates of another tool`,
 			...((0,state_adopted/* allFitOwnLayout */.Xg)(observed.hosts)
-				? { next: OWN_FIRST, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
+				? { next: OWN_LAYOUT_ADVICE, advice: plan_plan/* OWN_LAYOUT_FIRST */.lZ }
 				: {
 					next: `put the listed address back into its settings and into hosts; or, to finish the move, run ${(0,advised_command/* shell */.vf) `etcdctl member update ${row.id} --peer-urls=${member.peerUrl}`}`,
 				}),
@@ -6710,13 +6716,13 @@ const refusalInOtherLayout = (desired, observed) => {
 			]
 			: []),
 	];
-	return (0,blocked/* blockedIfAny */.mV)(NOT_IN_THEIR_LAYOUT, findings);
+	return (0,blocked/* blockedIfAny */.mV)(ADOPTED_LAYOUT_SUMMARY, findings);
 };
 
 // EXTERNAL MODULE: ./src/plan/checks/addresses.ts
 var checks_addresses = __webpack_require__(96881);
-// EXTERNAL MODULE: ./src/plan/recovery/start-elsewhere.ts
-var start_elsewhere = __webpack_require__(84422);
+// EXTERNAL MODULE: ./src/plan/recovery/start-at-new-address.ts
+var start_at_new_address = __webpack_require__(68107);
 ;// CONCATENATED MODULE: ./src/plan/recovery/cannot-start.ts
 
 
@@ -6729,37 +6735,37 @@ var start_elsewhere = __webpack_require__(84422);
 
 const refusalIfCannotStart = (desired, observed) => {
 	const hosts = observed.hosts.filter(({ member }) => desired.members.some(({ name }) => name === member));
-	const isLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed);
+	const isQuorumLost = observed.cluster === undefined && !regainsQuorumAtNewAddress(desired, observed);
 	const findings = hosts.flatMap((host) => [
 		...unwritableDataFindings(host.adopted?.layout ?? desired.layout, host),
 		// With a quorum, now or after one start, the member list can be given the new address.
-		...(isLost ? addressFindings(host) : []),
+		...(isQuorumLost ? addressFindings(host) : []),
 	]);
 	return (0,blocked/* blockedIfAny */.mV)('members still have their data, but a problem on their hosts keeps them from starting', findings);
 };
 const regainsQuorumAtNewAddress = (desired, observed) => {
-	const standing = (0,survivors/* findSurvivors */.jD)(desired, observed);
-	const atOwnAddress = standing?.holders.filter(({ member }) => {
+	const survivors = (0,state_survivors/* findSurvivors */.jD)(desired, observed);
+	const atOwnAddress = survivors?.holders.filter(({ member }) => {
 		const host = observed.hosts.find((candidate) => candidate.member === member);
 		return host !== undefined && missingAddresses(host).length === 0;
 	});
-	return (standing !== undefined &&
-		(atOwnAddress ?? []).length + 1 >= standing.quorum &&
-		(0,start_elsewhere/* stoppedMembersToMove */.j)(desired, observed).length > 0);
+	return (survivors !== undefined &&
+		(atOwnAddress ?? []).length + 1 >= survivors.quorum &&
+		(0,start_at_new_address/* stoppedMembersToMove */.j)(desired, observed).length > 0);
 };
 const unwritableDataFindings = ({ dataDir, walDir }, { member, locked }) => {
 	if (locked === undefined)
 		return [];
 	const { path, user, owner } = locked;
-	const folders = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)];
+	const directories = [dataDir, ...(0,plan_findings/* when */.z)(walDir !== '', walDir)];
 	const cause = owner === user
 		? {
 			problem: `etcd runs as ${user}, who owns ${path} but cannot read or write it`,
-			next: `check that its file system is not read-only, and run ${(0,advised_command/* shell */.vf) `chmod -R u+rwX ${folders}`} there`,
+			next: `check that its file system is not read-only, and run ${(0,advised_command/* shell */.vf) `chmod -R u+rwX ${directories}`} there`,
 		}
 		: {
 			problem: `${path} belongs to ${owner}, and etcd runs as ${user}, who cannot write there`,
-			next: `run ${(0,advised_command/* shell */.vf) `chown -R ${user}: ${folders}`} there`,
+			next: `run ${(0,advised_command/* shell */.vf) `chown -R ${user}: ${directories}`} there`,
 		};
 	return [{ kind: 'data-not-writable', about: (0,plan_plan/* aboutMembers */.zp)(member), ...cause }];
 };
@@ -6807,9 +6813,9 @@ const caIsValid = ({ request, observed, now }) => stepFor((0,outdated_ca/* refus
 const tlsIsPossible = ({ request, observed, now }) => stepFor((0,tls_steps/* refusalOfTls */.NV)(request, observed, now), request);
 const adoptedClusterIsComplete = ({ applicable, isReadOnly, observed }) => isReadOnly ? undefined : stepFor((0,unmanaged/* refusalOfIncompleteAdopted */.T3)(applicable, observed), applicable);
 const membersCanStart = ({ applicable, observed }) => stepFor(refusalIfCannotStart(applicable, observed), applicable);
-const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepFor(refusalInOtherLayout(request, observed), request);
+const layoutAllowsRequest = ({ request, isReadOnly, observed }) => isReadOnly ? undefined : stepFor(refusalOfAdoptedChange(request, observed), request);
 const dataIsConsistent = ({ applicable, observed }) => stepFor((0,blocked/* refusalOfDivergence */.SM)(observed) ?? (0,new_address/* refusalOfClonedData */.h_)(applicable, observed), applicable);
-const addressesCanChange = ({ applicable, observed, addressChanges }) => stepFor((0,new_address/* refusalOfMoving */.Qn)(applicable, observed, addressChanges), applicable);
+const addressesCanChange = ({ applicable, observed, addressChanges }) => stepFor((0,new_address/* refusalOfAddressChange */.W3)(applicable, observed, addressChanges), applicable);
 const dataIsInPlace = ({ applicable, observed, addressChanges }) => stepFor(refusalWithoutMoveData(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges)), applicable);
 const withPeerNamesChecked = (step, asked, observed, stop) => {
 	if (asked.operation !== 'deploy' || step.plan.kind === 'blocked')
@@ -6899,13 +6905,13 @@ const wholeClusterFindings = (desired, observed, { work, done }) => {
 	const denied = (0,authentication/* authenticationFindings */.NJ)(observed, work);
 	if (cluster === undefined) {
 		const next = 'check the services on the hosts (the health operation shows more), or check hosts';
-		const mute = {
+		const noAnswer = {
 			kind: 'no-member-answers',
 			about: plan_plan/* ABOUT_CLUSTER */.Dw,
 			problem: 'no member answers',
 			next,
 		};
-		return [...(denied.length > 0 ? denied : [mute]), ...silentFindings(desired, observed, done)];
+		return [...(denied.length > 0 ? denied : [noAnswer]), ...silentFindings(desired, observed, done)];
 	}
 	return [
 		...(0,member_list/* membershipDifferences */.j6)(desired, cluster).map(({ kind, about, detail }) => ({
@@ -6929,18 +6935,21 @@ const wholeClusterFindings = (desired, observed, { work, done }) => {
 			kind: 'old-members',
 			about: (0,plan_plan/* aboutMembers */.zp)(member),
 			problem: says,
-			next: raft_members/* OLD_MEMBERS_ADVICE */.Hw,
+			next: raft_members/* OUTDATED_LIST_ADVICE */.Pi,
 			advice: plan_plan/* DEPLOY_FIRST */.X2,
 		})),
 	];
 };
 const defragFindings = (desired, observed, members) => {
 	const { cluster } = observed;
-	const whole = wholeClusterFindings(desired, observed, { work: 'defragment members', done: 'defragmented' });
+	const clusterFindings = wholeClusterFindings(desired, observed, {
+		work: 'defragment members',
+		done: 'defragmented',
+	});
 	if (cluster === undefined)
-		return whole;
+		return clusterFindings;
 	return [
-		...whole,
+		...clusterFindings,
 		...fullDatabaseFindings(desired, observed),
 		...(0,alarms/* alarmFindings */.u)({
 			...cluster,
@@ -6977,7 +6986,7 @@ const fullDatabaseFindings = ({ defrag }, observed) => {
 		};
 	});
 };
-const BY_HAND = '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)';
+const MANUAL_DEFRAG_ADVICE = '; if it cannot come back soon, free the space on the others with etcdctl (docs/defragmentation.md)';
 const silentFindings = ({ members }, { cluster, silent = [], hosts }, done) => members
 	.filter(({ name }) => !cluster?.statuses?.some(({ member }) => member === name))
 	.filter(({ name }) => !(0,authentication/* deniesAccess */.$l)({ silent }, name))
@@ -6990,7 +6999,7 @@ const silentFindings = ({ members }, { cluster, silent = [], hosts }, done) => m
 		problem: state === 'active'
 			? `does not answer${why === undefined ? '' : ` (${why})`}`
 			: `its service is ${state}`,
-		next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,state_database/* isFull */.uq)({ cluster }) ? BY_HAND : ''}`,
+		next: `check its journal and bring it back first: no member is ${done} while another one is down${(0,state_database/* isFull */.uq)({ cluster }) ? MANUAL_DEFRAG_ADVICE : ''}`,
 		down: true,
 	};
 });
@@ -7007,10 +7016,11 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 		const next = 'set data-dir to its data directory: the new database is written beside the old one, and needs space there';
 		return [{ kind: 'data-missing', about, problem: `its data is not in ${layout.dataDir}`, next }];
 	}
-	// Nobody knows how much a compaction leaves, so a recovery is refused only if nothing would fit.
+	// The size after a compaction is unknown, so a recovery is refused only if even an empty database cannot
+	// fit.
 	const compacts = (0,state_database/* recoversFromNoSpace */.zy)(desired, observed);
 	const [free, least] = [host.dataDir.availableBytes, (0,sizes/* spaceForDefragment */.Zn)(0)];
-	const most = spaceOfMember(observed, name);
+	const most = spaceNeededBy(observed, name);
 	if (free >= (compacts ? least : most))
 		return [];
 	const needed = compacts
@@ -7026,22 +7036,25 @@ const defragHostFindings = (desired, observed, { name }, members) => {
 		},
 	];
 };
-const spaceOfMember = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
-const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceOfMember(observed, member), (0,message/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceOfMember(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
+const spaceNeededBy = ({ cluster }, name) => (0,sizes/* spaceForDefragment */.Zn)(cluster?.statuses?.find(({ member }) => member === name)?.dbSizeInUse ?? 0);
+const tightDiskWarnings = (desired, observed) => observed.hosts.flatMap(({ member, dataDir: { availableBytes: free } }) => (0,plan_findings/* when */.z)(free < spaceNeededBy(observed, member), (0,message/* ofMember */.mB)(member, `${(0,cluster_desired/* layoutOf */.aH)(desired, { name: member }).dataDir} has ${(0,sizes/* inMebibytes */.Ko)(free)} free, and up to ${(0,sizes/* inMebibytes */.Ko)(spaceNeededBy(observed, member))} are needed: unless the compaction frees enough, the run stops there with the history deleted; to be sure, free up space there first`)));
 const stillFullWarnings = ({ defrag }, observed, members) => {
 	const full = (0,risks/* fullDatabases */.MA)(observed);
 	const near = (observed.cluster?.statuses ?? []).filter(({ member }) => full.includes(member));
 	const wouldShrink = ({ member, dbSize = 0, dbSizeInUse = dbSize }) => !(0,sizes/* isNearQuota */.Bw)(dbSizeInUse, (0,risks/* quotaOfMember */.i)(observed, member));
-	const left = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
-	const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* ANY_GAIN_SHARE */.fj) * dbSize;
-	const { next, setsFlags } = left.every((status) => wouldShrink(status) && reachesAnyGain(status))
-		? { next: `run the defrag operation with defrag-threshold: ${sizes/* ANY_GAIN */.zt}`, setsFlags: undefined }
+	const stillFull = near.filter((status) => !members.includes(status.member) || !wouldShrink(status));
+	const reachesAnyGain = ({ dbSize = 0, dbSizeInUse = dbSize }) => dbSizeInUse <= (1 - sizes/* MIN_UNUSED_SHARE */.WZ) * dbSize;
+	const { next, setsFlags } = stillFull.every((status) => wouldShrink(status) && reachesAnyGain(status))
+		? {
+			next: `run the defrag operation with defrag-threshold: ${sizes/* MIN_DEFRAG_THRESHOLD */.Py}`,
+			setsFlags: undefined,
+		}
 		: sizes/* NEAR_QUOTA_ADVICE */.zx;
 	const unused = defrag.recoverSpace
 		? '; recover-space deletes history only once the alarm NOSPACE is raised'
 		: '';
-	return (0,plan_findings/* when */.z)(left.length > 0, {
-		text: `${left.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
+	return (0,plan_findings/* when */.z)(stillFull.length > 0, {
+		text: `${stillFull.map(({ member }) => member).join(', ')}: the database stays at 80 % or more of its quota, so no member can be restarted${unused}; ${next}`,
 		setsFlags,
 	});
 };
@@ -7055,7 +7068,7 @@ const planDefrag = (desired, observed) => {
 	const findings = defragFindings(desired, observed, members);
 	if (findings.length > 0)
 		return (0,blocked/* blocked */.Z5)('no member can be defragmented now', { findings });
-	const named = (0,cluster_observed/* clusterNamed */.Q)(cluster?.clusterId ?? '');
+	const clusterName = (0,cluster_observed/* clusterNamed */.Q)(cluster?.clusterId ?? '');
 	const notes = (cluster?.statuses ?? [])
 		.filter(({ member }) => !members.includes(member))
 		.map((status) => `${status.member} is skipped: ${(0,state_database/* estimateDefragGain */.R9)(desired.defrag.threshold, status).clause}`);
@@ -7067,8 +7080,8 @@ const planDefrag = (desired, observed) => {
 		kind: 'ready',
 		stages,
 		summary: members.length === 0
-			? `${stages.length === 0 ? 'nothing to change' : (0,finish_turns/* summariseEarlierTurns */.v)(stages)}: no database of ${named} has enough unused space to defragment (${limit})`
-			: `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${named}, one at a time`,
+			? `${stages.length === 0 ? 'nothing to change' : (0,finish_turns/* summariseEarlierTurns */.v)(stages)}: no database of ${clusterName} has enough unused space to defragment (${limit})`
+			: `${(0,state_database/* recoversFromNoSpace */.zy)(desired, observed) ? 'recover the full database: compact, disarm the alarm NOSPACE, and ' : ''}defragment ${members.length} of ${(0,src_text/* count */.U9)(desired.members.length, 'member')} of ${clusterName}, one at a time`,
 		units: hosts.map(({ member, service }) => ({ member, settled: service.unit?.text ?? '' })),
 		clusterId: cluster?.clusterId,
 		quorum: members.length > 0 ? defragQuorumPlan(desired.members.length) : undefined,
@@ -7134,11 +7147,11 @@ const planRestart = (desired, observed, now) => {
 	const stages = plannedRestartStages(desired, observed, names);
 	if ((0,stage/* membersIn */.Jp)(stages, 'thaw').length > 0)
 		return planThaw(observed, stages);
-	// The stages before the first restart need all members.
+	// Frozen members can be restarted only if no stage precedes the restart: such stages need all members.
 	const revived = stages[0]?.kind === 'restart' ? (0,restart_turns/* frozenMembersIn */.X3)(turns) : [];
 	const canBeChecked = observed.cluster !== undefined || revived.length > 0;
 	const findings = [
-		...unsettledFindings(desired, observed),
+		...clusterStateFindings(desired, observed),
 		...(names.length > 0 && canBeChecked ? turnFindings(desired, observed, names, now) : []),
 	];
 	if (!findings.every((finding) => isFixedByReviving(revived, finding)))
@@ -7181,7 +7194,7 @@ const plannedRestartStages = (desired, observed, names) => {
 	const stages = (0,planners/* stagesFor */.vP)({ ...planned_work/* NO_WORK */.I, desired, observed, skipsVerdict: false }).filter(({ kind }) => kind !== 'save-snapshots' || names.length > 0);
 	return stages.every(({ kind }) => kind === 'verify') ? [] : stages;
 };
-const unsettledFindings = (desired, observed) => [
+const clusterStateFindings = (desired, observed) => [
 	...wholeClusterFindings(desired, observed, { work: 'restart members one at a time', done: 'restarted' }),
 	...(0,alarms/* alarmFindings */.u)(observed.cluster),
 	...(0,restart_neighbours/* downServiceFindings */.AC)(desired, observed),
@@ -7194,16 +7207,16 @@ const unsettledFindings = (desired, observed) => [
 ];
 const turnFindings = (desired, observed, names, now) => {
 	const { members, roll, reboot, operation } = desired;
-	const owed = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
-	const obstacle = owed?.next.some((name) => names.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
-	// A member that is down has its finding, and no process to compare its files with.
+	const neededSnapshots = (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed);
+	const obstacle = neededSnapshots?.next.some((name) => names.includes(name)) && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
+	// A member that is down is reported elsewhere, and has no process to compare its files with.
 	const running = observed.hosts.flatMap(({ member, process }) => process && names.includes(member) ? member : []);
 	return [
-		...running.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* comebackFindings */.K)(desired, observed, name, now))),
+		...running.flatMap((name) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(name), (0,start_obstacles/* startAgainFindings */.t)(desired, observed, name, now))),
 		...(reboot ? (0,restart_neighbours/* neighbourFindings */.so)(observed, names) : []),
 		...observed.hosts
 			.filter(({ member }) => names.includes(member) && roll.beforeMember === '')
-			.flatMap((host) => (0,restart_neighbours/* strandedServiceFindings */.J4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
+			.flatMap((host) => (0,restart_neighbours/* disabledServiceFindings */.c4)(desired, host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member))),
 		...(0,links/* linkFindings */.To)(desired, observed, new Map(), (0,checks_frozen/* frozenHosts */.c6)(observed).map(({ member }) => member)),
 		...(0,risks/* fullDatabases */.MA)(observed).map((name) => ({
 			kind: 'near-quota',
@@ -7216,7 +7229,7 @@ const turnFindings = (desired, observed, names, now) => {
 				{
 					...obstacle,
 					kind: 'raft-snapshots-needed',
-					problem: `${obstacle.problem}; and ${owed?.reason}`,
+					problem: `${obstacle.problem}; and ${neededSnapshots?.reason}`,
 				},
 			]
 			: []),
@@ -7231,20 +7244,20 @@ const restartRemarks = (desired, observed, turns) => {
 	const { reboot, operation } = desired;
 	const hasTurn = (name) => turns.some(({ member }) => member === name);
 	const inTurn = observed.hosts.filter(({ member }) => hasTurn(member));
-	const spared = observed.hosts.flatMap(({ member }) => hasTurn(member) ? [] : (0,restart_turns/* bootFactsOf */.Js)(observed, member));
+	const skipped = observed.hosts.flatMap(({ member }) => hasTurn(member) ? [] : (0,restart_turns/* bootFactsOf */.Js)(observed, member));
 	const neighbours = reboot
 		? inTurn.map((host) => (0,restart_neighbours/* neighbourRemarks */.HT)(host, (0,restart_turns/* bootFactsOf */.Js)(observed, host.member)))
 		: [];
-	const owed = turns.length > 0 ? (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed) : undefined;
-	const obstacle = owed && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
+	const neededSnapshots = turns.length > 0 ? (0,raft_snapshots/* raftSnapshotsNeeded */.Oh)(observed) : undefined;
+	const obstacle = neededSnapshots && (0,raft_snapshots/* snapshotObstacle */.SS)(desired, observed);
 	const edited = turns.flatMap(({ member, edits }) => (edits ? (0,restart_turns/* describeEdits */.XP)(member, edits) : []));
 	return {
 		clientEffects: neighbours.flatMap(({ clientEffects }) => clientEffects),
 		notes: [
-			...spared.flatMap((facts) => {
-				const [note, { member, need }] = [(0,restart_turns/* recentNote */.an)(facts), facts];
-				if (note?.hadEffect)
-					return (0,message/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, note.ageMs))} ago, in a run that did not finish`);
+			...skipped.flatMap((facts) => {
+				const [marker, { member, need }] = [(0,restart_turns/* recentNote */.an)(facts), facts];
+				if (marker?.hadEffect)
+					return (0,message/* ofMember */.mB)(member, `had its ${operation} ${(0,format/* formatAge */.nV)(Math.max(0, marker.ageMs))} ago, in a run that did not finish`);
 				return need?.answer === 'no' ? (0,message/* ofMember */.mB)(member, `needs no reboot: ${need.reason}`) : [];
 			}),
 			...inTurn.flatMap((host) => {
@@ -7254,35 +7267,35 @@ const restartRemarks = (desired, observed, turns) => {
 			...(reboot ? [] : edited),
 		],
 		warnings: [
-			// Edits are what a restart is for, but whoever reboots may not know of them.
+			// A restart is meant to apply edited files, but the user of a reboot may not know of the edits.
 			...(reboot ? edited : []),
-			...cannotTell(desired, observed, turns).map(restart_turns/* unknownNeedWarning */.Xu),
+			...hostsWithUnknownNeed(desired, observed, turns).map(restart_turns/* unknownNeedWarning */.Xu),
 			...observed.hosts
 				.map(({ member }) => (0,restart_turns/* bootFactsOf */.Js)(observed, member))
 				.flatMap(({ member, stillDown }) => stillDown
 				? (0,message/* ofMember */.mB)(member, `these services have been down since its reboot, and must be running before the run continues: ${(0,dependents/* listUnits */.EN)(stillDown.map(({ unit }) => unit))}`)
 				: []),
 			...neighbours.flatMap(({ warnings }) => warnings),
-			...(obstacle ? [(0,raft_snapshots/* describeSnapshotObstacle */.to)(owed, obstacle)] : []),
+			...(obstacle ? [(0,raft_snapshots/* describeSnapshotObstacle */.to)(neededSnapshots, obstacle)] : []),
 		],
 	};
 };
-const cannotTell = ({ reboot, members }, observed, turns) => members
+const hostsWithUnknownNeed = ({ reboot, members }, observed, turns) => members
 	.filter(({ name }) => reboot?.when === 'needed' && !turns.some(({ member }) => member === name))
 	.map(({ name }) => (0,restart_turns/* bootFactsOf */.Js)(observed, name))
 	.filter((facts) => facts.need?.answer !== 'no' && !(0,restart_turns/* recentNote */.an)(facts)?.hadEffect);
 const summariseRestart = (desired, observed, turns, stages) => {
 	const { operation, members, reboot } = desired;
-	const named = (0,cluster_observed/* clusterNamed */.Q)(observed.cluster?.clusterId);
-	const unknown = cannotTell(desired, observed, turns).map(({ member }) => member);
-	const doubt = unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : '';
+	const clusterName = (0,cluster_observed/* clusterNamed */.Q)(observed.cluster?.clusterId);
+	const unknown = hostsWithUnknownNeed(desired, observed, turns).map(({ member }) => member);
+	const unknownClause = unknown.length > 0 ? `; ${unknown.join(', ')} cannot tell whether a reboot is needed` : '';
 	if (turns.length > 0) {
 		const share = `${turns.length} of ${(0,src_text/* count */.U9)(members.length, reboot ? 'host' : 'member')}`;
-		return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${named}, one at a time${doubt}`;
+		return `${operation} ${turns[0]?.ifNeeded ? 'up to ' : ''}${share} of ${clusterName}, one at a time${unknownClause}`;
 	}
 	return stages.length === 0
-		? `nothing to change: no host of ${named} needs a reboot${doubt}`
-		: `finish ${(0,stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${named}: no member is left${doubt}`;
+		? `nothing to change: no host of ${clusterName} needs a reboot${unknownClause}`
+		: `finish ${(0,stage/* membersIn */.Jp)(stages, 'forget-turns').length > 0 ? `the ${operation}` : 'the work'} of an earlier run in ${clusterName}: no member is left${unknownClause}`;
 };
 const restartQuorumPlan = ({ members: { length: voters }, reboot, operation }) => {
 	const [quorum, tolerance] = [(0,cluster_member/* quorumOf */.NI)(voters), (0,cluster_member/* faultTolerance */.c8)(voters)];
@@ -7518,16 +7531,16 @@ var steps_waypoints = __webpack_require__(19691);
 
 
 
-const planRejectedCertificatesFirst = (asked, observed, now) => {
-	const members = asked.members.filter((member) => isVoterWithData(observed, member));
+const planRejectedCertificatesFirst = (requested, observed, now) => {
+	const members = requested.members.filter((member) => isVoterWithData(observed, member));
 	const listed = observed.cluster?.members ?? members;
-	if (members.length === asked.members.length && members.length === listed.length)
+	if (members.length === requested.members.length && members.length === listed.length)
 		return undefined;
 	// New certificates help only if enough members have data for a quorum.
-	const standing = observed.cluster === undefined ? (0,survivors/* findSurvivors */.jD)(asked, observed) : undefined;
-	if (observed.cluster === undefined && (standing === undefined || !(0,survivors/* hasDataForQuorum */.dd)(standing)))
+	const survivors = observed.cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(requested, observed) : undefined;
+	if (observed.cluster === undefined && (survivors === undefined || !(0,state_survivors/* hasDataForQuorum */.dd)(survivors)))
 		return undefined;
-	return planOnlyRenewals({ ...asked, members }, observed, now, ({ cutOff }) => cutOff);
+	return planOnlyRenewals({ ...requested, members }, observed, now, ({ cutOff }) => cutOff);
 };
 const isVoterWithData = (observed, member) => {
 	const { hasMemberData, damaged } = (0,state_hosts/* hostOf */.w4)(observed, member);
@@ -7535,24 +7548,24 @@ const isVoterWithData = (observed, member) => {
 	const votes = cluster === undefined || (0,member_list/* listedAt */.PL)(cluster, member.peerUrl)?.isLearner === false;
 	return hasMemberData && damaged === undefined && votes;
 };
-const planCertificatesBeforeJoins = (asked, observed, now) => {
+const planCertificatesBeforeJoins = (requested, observed, now) => {
 	const { cluster, networks } = observed;
-	if (cluster === undefined || networks === undefined || asked.layouts)
+	if (cluster === undefined || networks === undefined || requested.layouts)
 		return undefined;
-	const { leaving, prune, ...inputs } = asked;
-	const everyone = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked) };
-	const coming = asked.members.filter((one) => typeof (0,who_joins_and_leaves/* hostRole */.$A)(asked, observed, cluster, one) === 'object');
-	const voters = (0,new_address/* withOldAddresses */.iT)(everyone, (0,moved_members/* findMovedMembers */.Qh)(everyone, observed)).members.filter((member) => isVoterWithData(observed, member));
+	const { leaving, prune, ...inputs } = requested;
+	const withLeaving = { ...inputs, members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested) };
+	const joining = requested.members.filter((one) => typeof (0,membership_change/* hostRole */.$A)(requested, observed, cluster, one) === 'object');
+	const voters = (0,new_address/* withOldAddresses */.iT)(withLeaving, (0,moved_members/* findMovedMembers */.Qh)(withLeaving, observed)).members.filter((member) => isVoterWithData(observed, member));
 	const members = voters.filter((member) => (0,state_hosts/* hostOf */.w4)(observed, member).process !== undefined);
 	const hosts = members.map((member) => (0,state_hosts/* hostOf */.w4)(observed, member));
 	// A stopped member that stays is started first.
-	const waits = voters.some((one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name));
-	if (coming.length === 0 || waits || (0,steps_waypoints/* caChangeSteps */.k)(asked, hosts, now) !== undefined)
+	const mustStartMemberFirst = voters.some((one) => !members.includes(one) && !leaving?.some(({ name }) => name === one.name));
+	if (joining.length === 0 || mustStartMemberFirst || (0,steps_waypoints/* caChangeSteps */.k)(requested, hosts, now) !== undefined)
 		return undefined;
 	const desired = { ...inputs, members };
 	const plan = planOnlyRenewals(desired, observed, now, ({ member, host, renew }) => {
 		const { ips } = (0,issue/* memberCertificateRequest */.vK)({ ...desired, member }).sans;
-		const routes = (0,members_networks/* uncoveredRoutes */.kE)(observed, member, (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), coming);
+		const routes = (0,members_networks/* uncoveredRoutes */.kE)(observed, member, (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate), joining);
 		return renew.length > 0 && routes.some(({ from }) => ips.includes(from));
 	});
 	return plan && { plan, desired };
@@ -7611,25 +7624,25 @@ const refusalOfUnknownSurvivor = ({ force, members }) => {
 	};
 	return (0,blocked/* blocked */.Z5)('it is not clear from which member to rebuild the cluster', { findings: [finding] });
 };
-const survivorFindings = (desired, { member, clusterId, gone }, standing, { hosts }) => {
-	const { holders, quorum, majorities } = standing;
+const survivorFindings = (desired, { member, clusterId, gone }, survivors, { hosts }) => {
+	const { holders, quorum, majorities } = survivors;
 	const survivor = holders.find((entry) => entry.member === member);
-	const [best] = holders;
-	if (clusterId !== standing.clusterId) {
+	const [newest] = holders;
+	if (clusterId !== survivors.clusterId) {
 		return [
 			{
 				kind: 'confirm-mismatch',
 				about: (0,plan_plan/* aboutInput */.qj)('confirm'),
-				problem: `is set to cluster ${clusterId}, but the data on these hosts belongs to ${(0,cluster_observed/* clusterNamed */.Q)(standing.clusterId)}`,
+				problem: `is set to cluster ${clusterId}, but the data on these hosts belongs to ${(0,cluster_observed/* clusterNamed */.Q)(survivors.clusterId)}`,
 				next: 'check hosts and confirm',
 			},
 		];
 	}
 	// An interrupted run may have made it the only member already. This run completes that.
 	const isAlone = quorum === 1 && survivor !== undefined;
-	const others = majorities.find(({ members }) => members.some((name) => name !== member));
-	if (others !== undefined || ((0,survivors/* hasDataForQuorum */.dd)(standing) && !isAlone)) {
-		const enough = others ?? { members: holders.map((entry) => entry.member), quorum };
+	const otherMajority = majorities.find(({ members }) => members.some((name) => name !== member));
+	if (otherMajority !== undefined || ((0,state_survivors/* hasDataForQuorum */.dd)(survivors) && !isAlone)) {
+		const enough = otherMajority ?? { members: holders.map((entry) => entry.member), quorum };
 		return [
 			{
 				kind: 'force-not-needed',
@@ -7640,15 +7653,15 @@ const survivorFindings = (desired, { member, clusterId, gone }, standing, { host
 			},
 		];
 	}
-	if (best === undefined || survivor === undefined) {
+	if (newest === undefined || survivor === undefined) {
 		const damaged = hosts.find((entry) => entry.member === member)?.damaged;
 		return [
 			{
 				kind: damaged === undefined ? 'data-missing' : 'data-damaged',
 				about: (0,plan_plan/* aboutMembers */.zp)(member),
 				problem: damaged === undefined ? 'holds no data of that cluster' : `its data is damaged (${damaged})`,
-				next: best
-					? `set force-new-cluster to ${best.member}, which has the most recent data`
+				next: newest
+					? `set force-new-cluster to ${newest.member}, which has the most recent data`
 					: 'restore a snapshot: see docs/restore.md',
 			},
 		];
@@ -7675,14 +7688,14 @@ const survivorFindings = (desired, { member, clusterId, gone }, standing, { host
 			},
 		];
 	}
-	const ahead = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: best, holders, gone });
+	const ahead = (0,database_ahead/* databaseAheadFinding */._)(desired, { survivor: newest, holders, gone });
 	if (ahead)
 		return [ahead];
-	return (0,plan_findings/* when */.z)((0,survivors/* hasNewerLog */.yf)(best, survivor), {
+	return (0,plan_findings/* when */.z)((0,state_survivors/* hasNewerLog */.yf)(newest, survivor), {
 		kind: 'survivor-not-newest',
 		about: (0,plan_plan/* aboutMembers */.zp)(member),
-		problem: `holds older data (${(0,lost_quorum/* describeExtent */.EF)(survivor)}) than ${best.member} (${(0,lost_quorum/* describeExtent */.EF)(best)})`,
-		next: `set force-new-cluster to ${best.member}; if that member's data is damaged, move it aside there first`,
+		problem: `holds older data (${(0,lost_quorum/* describeExtent */.EF)(survivor)}) than ${newest.member} (${(0,lost_quorum/* describeExtent */.EF)(newest)})`,
+		next: `set force-new-cluster to ${newest.member}; if that member's data is damaged, move it aside there first`,
 	});
 };
 const ADVICE = {
@@ -7719,44 +7732,44 @@ const otherMemberFindings = (desired, observed, { gone }, { missing, unstarted, 
 		next: 'leave its host out of hosts',
 	})),
 	...(0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
-		const { kind, clause, next = ADVICE[kind] ?? 'leave its host out of hosts', } = (0,bootstrap_evidence/* evidenceOf */.X1)(desired, observed, member);
+		const { kind, clause, next = ADVICE[kind] ?? 'leave its host out of hosts', } = (0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member);
 		if ((0,state_hosts/* hostOf */.w4)(observed, member).hasMemberData)
 			return [];
 		const about = (0,plan_plan/* aboutMembers */.zp)(member.name);
 		if (kind === 'foreign' || kind === 'unlinked')
 			return [{ kind: bootstrap_evidence/* FINDING_KINDS */.mH[kind], about, problem: clause, next }];
-		// Data of the old cluster in another place would come back with the next boot.
-		const rest = (0,bootstrap_evidence/* dormantEvidence */.HI)(desired, observed, member);
-		return rest === undefined
+		// An etcd with data of the old cluster in another directory would start at the next boot.
+		const stopped = (0,bootstrap_evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member);
+		return stopped === undefined
 			? []
-			: [{ kind: 'other-etcd', about, problem: rest.clause, next: rest.next ?? next }];
+			: [{ kind: 'other-etcd', about, problem: stopped.clause, next: stopped.next ?? next }];
 	}),
 ];
-const planForceNewCluster = (asked, observed) => {
-	const { force } = asked;
-	const standing = force && (0,survivors/* findSurvivors */.jD)(asked, observed);
-	if (force === undefined || standing === undefined)
+const planForceNewCluster = (requested, observed) => {
+	const { force } = requested;
+	const survivors = force && (0,state_survivors/* findSurvivors */.jD)(requested, observed);
+	if (force === undefined || survivors === undefined)
 		return undefined;
 	const findings = [
-		...survivorFindings(asked, force, standing, observed),
-		...asked.members.flatMap((member) => member.name === force.member ? (0,checks/* reworkFindings */.tJ)(asked, observed, member) : []),
-		...otherMemberFindings(asked, observed, force, standing),
+		...survivorFindings(requested, force, survivors, observed),
+		...requested.members.flatMap((member) => member.name === force.member ? (0,checks/* reworkFindings */.tJ)(requested, observed, member) : []),
+		...otherMemberFindings(requested, observed, force, survivors),
 	];
 	if (findings.length > 0) {
 		return {
-			desired: asked,
+			desired: requested,
 			plan: (0,blocked/* blocked */.Z5)(`the cluster cannot be rebuilt from ${force.member} now`, { findings }),
 		};
 	}
 	const survivor = observed.hosts.find(({ member }) => member === force.member);
-	const version = asked.release.version || (survivor?.binaries.etcd?.version ?? '');
-	const desired = { ...asked, release: { ...asked.release, version } };
-	const extent = (0,lost_quorum/* describeExtent */.EF)(standing.holders.find(({ member }) => member === force.member));
+	const version = requested.release.version || (survivor?.binaries.etcd?.version ?? '');
+	const desired = { ...requested, release: { ...requested.release, version } };
+	const extent = (0,lost_quorum/* describeExtent */.EF)(survivors.holders.find(({ member }) => member === force.member));
 	return {
 		desired,
 		plan: {
 			kind: 'ready',
-			clusterId: standing.clusterId,
+			clusterId: survivors.clusterId,
 			units: [],
 			stages: (0,planners/* stagesFor */.vP)({
 				...planned_work/* NO_WORK */.I,
@@ -7765,8 +7778,8 @@ const planForceNewCluster = (asked, observed) => {
 				skipsVerdict: true,
 				force: { survivor: force.member, reason: `it holds the most recent data (${extent})` },
 			}),
-			...(0,plan_plan/* summaryOf */.YG)(standing.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
-			notes: [(0,lost_quorum/* describeLostWrites */._b)(standing.missing), 'the other hosts then rejoin with empty data'],
+			...(0,plan_plan/* summaryOf */.YG)(survivors.clusterId, `rebuild it from ${force.member}, and rename and keep the data of the other members`),
+			notes: [(0,lost_quorum/* describeLostWrites */._b)(survivors.missing), 'the other hosts then rejoin with empty data'],
 		},
 	};
 };
@@ -7786,13 +7799,13 @@ var plan_users = __webpack_require__(28112);
 
 
 const finishDataMoves = ({ request, observed }) => stepFor(planUnfinishedMoves(request, observed), request);
-const revertAuthenticationSwitch = ({ request, observed }) => stepFor((0,plan_users/* planUnprovenSwitch */.dW)(observed), request);
+const revertAuthenticationSwitch = ({ request, observed }) => stepFor((0,plan_users/* planAuthenticationRollback */.GZ)(observed), request);
 const forceNewCluster = ({ request, observed }) => isLayoutPending(request, observed) ? undefined : stepWithOwnTarget(planForceNewCluster(request, observed));
 const startAtNewAddress = (input) => {
 	const { applicable, isReadOnly, observed, now } = input;
 	if (isReadOnly)
 		return undefined;
-	return stepFor((0,start_elsewhere/* planStartElsewhere */.Q)(withFlagsKept(applicable, input), observed, now), applicable);
+	return stepFor((0,start_at_new_address/* planStartAtNewAddress */.B)(withFlagsKept(applicable, input), observed, now), applicable);
 };
 const startStoppedMembers = ({ applicable, observed, addressChanges, now }) => stepFor((0,stopped/* planStart */.gC)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges), now), applicable);
 const renewRejectedCertificates = ({ applicable, isReadOnly, observed, now }) => isReadOnly ? undefined : stepFor(planRejectedCertificatesFirst(applicable, observed, now), applicable);
@@ -7824,7 +7837,7 @@ var other_etcds = __webpack_require__(70640);
 
 const reportLostMembers = (desired, observed, evidence) => {
 	const { cluster } = observed;
-	const standing = cluster === undefined ? (0,survivors/* findSurvivors */.jD)(desired, observed) : undefined;
+	const survivors = cluster === undefined ? (0,state_survivors/* findSurvivors */.jD)(desired, observed) : undefined;
 	const all = evidence.flatMap((entry) => {
 		const member = desired.members.find(({ name }) => name === entry.member);
 		const listed = cluster && member && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
@@ -7834,31 +7847,31 @@ const reportLostMembers = (desired, observed, evidence) => {
 			return [];
 		const host = (0,state_hosts/* hostOf */.w4)(observed, member);
 		const [deleted] = gone ? [] : (0,database/* deletedDataFindings */.EZ)(desired, observed, host);
-		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? standing?.clusterId, standing) ??
+		const unusable = whyDataIsUnusable(host, cluster?.clusterId ?? survivors?.clusterId, survivors) ??
 			(deleted && { kind: deleted.kind, clause: 'runs without its database file', next: deleted.next });
 		return [
 			{
 				evidence: entry,
 				member,
 				listed,
-				runs: host.process !== undefined,
+				isRunning: host.process !== undefined,
 				lost: gone || empty,
 				unusable,
 			},
 		];
 	});
-	const holds = ({ evidence: { kind } }) => kind === 'member' || kind === 'started';
+	const holdsData = ({ evidence: { kind } }) => kind === 'member' || kind === 'started';
 	// A cluster that answers knows its members. Other hosts have no part in its quorum.
 	const hosts = all.filter(({ listed }) => cluster === undefined || listed !== undefined);
-	if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holds(host)))
+	if (!hosts.some(({ lost }) => lost) || !all.every((host) => host.lost || holdsData(host)))
 		return undefined;
-	const held = hosts.filter((host) => holds(host) && host.unusable === undefined).length;
-	const quorum = standing?.quorum ?? (0,cluster_member/* quorumOf */.NI)(hosts.length);
-	const remaining = held === 0 ? 'none' : held < quorum ? 'minority' : 'quorum';
+	const usableCount = hosts.filter((host) => holdsData(host) && host.unusable === undefined).length;
+	const quorum = survivors?.quorum ?? (0,cluster_member/* quorumOf */.NI)(hosts.length);
+	const remaining = usableCount === 0 ? 'none' : usableCount < quorum ? 'minority' : 'quorum';
 	return {
-		summary: SUMMARY[remaining](hosts.length - held, held, quorum),
+		summary: SUMMARY[remaining](hosts.length - usableCount, usableCount, quorum),
 		findings: all
-			.filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holds(host))
+			.filter((host) => hosts.includes(host) || host.evidence.kind === 'unlinked' || holdsData(host))
 			.map((host) => ({
 			kind: host.unusable?.kind ?? bootstrap_evidence/* FINDING_KINDS */.mH[host.evidence.kind],
 			about: (0,plan_plan/* aboutMembers */.zp)(host.evidence.member),
@@ -7883,33 +7896,33 @@ const membershipClause = (cluster, { listed }) => {
 		? `, and is not a member of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)}`
 		: `, and is member ${listed.id} of ${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)}`;
 };
-const adviceToHostWithoutData = (remaining, { layout }, { evidence, listed, runs }) => {
+const adviceToHostWithoutData = (remaining, { layout }, { evidence, listed, isRunning }) => {
 	const { serviceName } = layout;
 	if (evidence.kind === 'unlinked') {
 		return remaining === 'quorum'
 			? `take a snapshot of the cluster first (etcdctl snapshot save); then, while all others are healthy, run ${(0,advised_command/* shell */.vf) `systemctl stop ${serviceName}`} there, and run again: the member is replaced`
 			: 'do not stop it, because its data is lost when the process exits: take a snapshot of it now (etcdctl snapshot save), and restore it: see docs/restore.md';
 	}
-	if (runs)
+	if (isRunning)
 		return 'leave it running and check its journal: it may be about to create its log; then run again';
 	const mayBeNew = evidence.kind !== 'lost' && listed === undefined;
-	const back = `bring its disk back (is it mounted?) and run ${(0,advised_command/* shell */.vf) `systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
+	const restoreDisk = `bring its disk back (is it mounted?) and run ${(0,advised_command/* shell */.vf) `systemctl start ${serviceName}`} there${mayBeNew ? ', or leave it out of hosts if it was never a member' : ''}`;
 	if (remaining === 'none') {
-		return `${back}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
+		return `${restoreDisk}; otherwise restore a snapshot (docs/restore.md); only if you no longer need any of the cluster's data, delete /etc/systemd/system/${serviceName}.service on all hosts, and the next run bootstraps an empty cluster`;
 	}
 	return remaining === 'minority'
-		? `${back}; if it is permanently lost, see docs/lost-quorum.md`
-		: `${back}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`;
+		? `${restoreDisk}; if it is permanently lost, see docs/lost-quorum.md`
+		: `${restoreDisk}; if it is permanently lost, make sure that all others are healthy, and run again: the member is replaced`;
 };
-const adviceToHostWithData = (remaining, { layout }, { runs, unusable }) => {
+const adviceToHostWithData = (remaining, { layout }, { isRunning, unusable }) => {
 	const keep = `keep ${layout.dataDir} as it is`;
 	if (unusable?.next !== undefined)
 		return `${keep}, and ${unusable.next}`;
 	if (remaining !== 'quorum' || unusable !== undefined)
 		return `${keep}: it may be the only copy of what was written`;
-	return runs ? 'no action is needed there' : `run ${(0,advised_command/* shell */.vf) `systemctl start ${layout.serviceName}`} there`;
+	return isRunning ? 'no action is needed there' : `run ${(0,advised_command/* shell */.vf) `systemctl start ${layout.serviceName}`} there`;
 };
-const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId, standing) => {
+const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId, survivors) => {
 	if (!hasMemberData)
 		return undefined;
 	if (damaged !== undefined)
@@ -7920,35 +7933,35 @@ const whyDataIsUnusable = ({ member, hasMemberData, dataOf, damaged }, clusterId
 		const clause = `holds data of a different cluster, ${(0,cluster_observed/* clusterNamed */.Q)(dataOf.clusterId)}`;
 		return { kind: 'data-of-other-cluster', clause, next: 'leave its host out of hosts' };
 	}
-	const counts = standing?.holders.some((entry) => entry.member === member) ?? true;
-	return counts || standing?.unread.includes(member) === true
+	const isVoter = survivors?.holders.some((entry) => entry.member === member) ?? true;
+	return isVoter || survivors?.unread.includes(member) === true
 		? undefined
 		: { kind: 'data-of-non-voter', clause: `holds data of member ${dataOf.memberId}, which has no vote` };
 };
-const judgeSituation = (desired, observed) => {
-	const evidence = desired.members.map((member) => (0,bootstrap_evidence/* evidenceOf */.X1)(desired, observed, member));
+const classifySituation = (desired, observed) => {
+	const evidence = desired.members.map((member) => (0,bootstrap_evidence/* classifyHost */.R)(desired, observed, member));
 	const every = (...kinds) => evidence.every(({ kind }) => kinds.includes(kind));
 	const some = (kind) => evidence.some((entry) => entry.kind === kind);
-	// If no cluster answers, any advice may end in a bootstrap, so its stricter rule applies.
-	const others = observed.cluster === undefined ? other_etcds/* othersBeforeBootstrap */.b7 : undefined;
-	const all = withDormantEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], others);
+	// If no cluster answers, any advice may lead to a bootstrap, so use its stricter search for other etcds.
+	const findOthers = observed.cluster === undefined ? other_etcds/* othersBeforeBootstrap */.b7 : undefined;
+	const fullEvidence = withStoppedEtcds(desired, observed, evidence, ['bare', 'marked', 'lost'], findOthers);
 	if (observed.cluster?.elsewhere?.length) {
-		return mixedSituation('the hosts belong to several clusters', withMembership(desired, observed, all), SEVERAL_CLUSTERS_ADVICE);
+		return mixedSituation('the hosts belong to several clusters', withMembership(desired, observed, fullEvidence), SEVERAL_CLUSTERS_ADVICE);
 	}
-	// No member can be lost if there was never a cluster, or only the start of one.
+	// No member can be lost if there was never a cluster, or only an unfinished bootstrap.
 	const lost = every('bare', 'marked') || every('started', 'marked')
 		? undefined
-		: reportLostMembers(desired, observed, all);
+		: reportLostMembers(desired, observed, fullEvidence);
 	if (lost !== undefined)
 		return { kind: 'mixed', ...lost };
 	if (every('bare', 'marked')) {
 		if (observed.cluster !== undefined)
 			return { kind: 'existing', evidence };
 		// A marked host was checked for other etcds before it got its marker.
-		const found = withDormantEtcds(desired, observed, evidence, ['bare'], other_etcds/* othersBeforeBootstrap */.b7);
-		return found === evidence
+		const withOthers = withStoppedEtcds(desired, observed, evidence, ['bare'], other_etcds/* othersBeforeBootstrap */.b7);
+		return withOthers === evidence
 			? { kind: 'fresh', evidence }
-			: mixedSituation(OTHER_ETCD_SUMMARY, found, OTHER_ETCD_ADVICE);
+			: mixedSituation(OTHER_ETCD_SUMMARY, withOthers, OTHER_ETCD_ADVICE);
 	}
 	if (every('started', 'marked')) {
 		const lost = lostDataDespiteMarker(desired, observed, evidence);
@@ -7956,20 +7969,20 @@ const judgeSituation = (desired, observed) => {
 	}
 	if (every('member', 'started'))
 		return { kind: 'existing', evidence };
-	// The data directory that was asked for is not the one the members use: a difference like any other.
+	// The members use another data directory than the requested one. That is planned as an ordinary difference.
 	if (every('bare', 'marked', 'foreign') && observed.cluster)
 		return { kind: 'existing', evidence };
-	const unfit = unfitNewHosts(desired, observed, all);
+	const unfit = checkNewHostsCanJoin(desired, observed, fullEvidence);
 	if (unfit !== undefined)
 		return unfit;
 	if (some('other-bootstrap') && !some('member')) {
 		return mixedSituation('an unfinished bootstrap with different inputs was found', evidence, OTHER_BOOTSTRAP_ADVICE);
 	}
 	return some('member') || some('started') || some('other-bootstrap')
-		? mixedSituation('some hosts hold etcd data and others do not belong to the same cluster', withMembership(desired, observed, all), situation_ADVICE)
-		: mixedSituation(OTHER_ETCD_SUMMARY, all, OTHER_ETCD_ADVICE);
+		? mixedSituation('some hosts hold etcd data and others do not belong to the same cluster', withMembership(desired, observed, fullEvidence), situation_ADVICE)
+		: mixedSituation(OTHER_ETCD_SUMMARY, fullEvidence, OTHER_ETCD_ADVICE);
 };
-const unfitNewHosts = (desired, observed, evidence) => {
+const checkNewHostsCanJoin = (desired, observed, evidence) => {
 	const { cluster } = observed;
 	if (cluster === undefined)
 		return undefined;
@@ -7996,21 +8009,21 @@ const unfitNewHosts = (desired, observed, evidence) => {
 	return mixedSituation(`${(0,cluster_observed/* clusterNamed */.Q)(cluster.clusterId)} answers, but ${(0,src_text/* count */.U9)(unfit.length, 'host')} cannot join it`, withMembership(desired, observed, described), situation_ADVICE);
 };
 const adviceOnFormerMember = (layout) => {
-	const folders = [`${layout.dataDir}/member`, (0,cluster_places/* walFolder */.F9)(layout)].filter((path) => path !== '');
-	// With such a name it counts as old data, which `snapshots` lists and `restore-from` accepts.
-	const setAside = (0,advised_command/* inSequence */.dp)((0,advised_command/* shell */.vf) `systemctl disable --now ${layout.serviceName}`, (0,advised_command/* shell */.vf) `old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)`, ...folders.map((path) => (0,advised_command/* shell */.vf) `mv ${path} ${path}.$old`));
-	return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${setAside}`;
+	const directories = [`${layout.dataDir}/member`, (0,paths/* walDirFlag */.iE)(layout)].filter((path) => path !== '');
+	// A directory with this name is old data, which `snapshots` lists and `restore-from` accepts.
+	const moveAside = (0,advised_command/* inSequence */.dp)((0,advised_command/* shell */.vf) `systemctl disable --now ${layout.serviceName}`, (0,advised_command/* shell */.vf) `old=removed-0-$(date -u +%Y%m%dT%H%M%SZ)`, ...directories.map((path) => (0,advised_command/* shell */.vf) `mv ${path} ${path}.$old`));
+	return `leave it out of hosts if that data is in use; if its member was removed, or a restore has replaced its cluster, rename the data directory there, and the host joins: ${moveAside}`;
 };
 const OTHER_ETCD_SUMMARY = 'another etcd is on the hosts';
-const withDormantEtcds = (desired, observed, evidence, kinds, others) => {
-	const found = evidence.map((entry) => {
+const withStoppedEtcds = (desired, observed, evidence, kinds, findOthers) => {
+	const updated = evidence.map((entry) => {
 		const member = desired.members.find(({ name }) => name === entry.member);
-		const rest = member === undefined || !kinds.includes(entry.kind)
+		const stopped = member === undefined || !kinds.includes(entry.kind)
 			? undefined
-			: (0,bootstrap_evidence/* dormantEvidence */.HI)(desired, observed, member, others);
-		return rest === undefined ? entry : { ...rest, clause: `${entry.clause}; and ${rest.clause}` };
+			: (0,bootstrap_evidence/* stoppedEtcdEvidence */.fh)(desired, observed, member, findOthers);
+		return stopped === undefined ? entry : { ...stopped, clause: `${entry.clause}; and ${stopped.clause}` };
 	});
-	return found.some((entry, index) => entry !== evidence[index]) ? found : evidence;
+	return updated.some((entry, index) => entry !== evidence[index]) ? updated : evidence;
 };
 const lostDataDespiteMarker = (desired, observed, evidence) => {
 	const empty = evidence.filter(({ kind }) => kind === 'marked').map(({ member }) => member);
@@ -8103,8 +8116,8 @@ var change = __webpack_require__(76903);
 
 const restartBeforeMembersChange = (input) => {
 	const { applicable, target, observed, addressChanges, moving } = input;
-	const change = (0,who_joins_and_leaves/* membershipChange */.pA)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
-	if (!change || !(0,who_joins_and_leaves/* mustRestartFirst */.dJ)(target, observed, change, moving))
+	const change = (0,membership_change/* membershipChange */.pA)(applicable, (0,new_address/* withNewAddresses */.h7)(observed, addressChanges));
+	if (!change || !(0,membership_change/* mustRestartFirst */.dJ)(target, observed, change, moving))
 		return undefined;
 	// Members that leave afterwards must reach the restarted ones too.
 	if ((0,members_networks/* networkFindings */.n)(target, observed).length > 0)
@@ -8124,7 +8137,7 @@ const certifyNewAddresses = (input) => {
 const bootstrapOrRoll = (input) => {
 	const { target, observed, moving } = input;
 	const step = planCluster(input);
-	const needsTls = step.target.isFinal && (0,tls_steps/* openTlsSteps */.rD)(target, observed).length > 0;
+	const needsTls = step.target.isFinal && (0,tls_steps/* pendingTlsSteps */.mK)(target, observed).length > 0;
 	if (needsTls && (0,plan_step/* isIdle */.xB)(step))
 		return undefined;
 	// Once all have moved, certificates may lose the addresses that led to the old ones.
@@ -8133,7 +8146,7 @@ const bootstrapOrRoll = (input) => {
 };
 const enableTls = (input) => {
 	const { target, observed, now } = input;
-	const [step] = (0,tls_steps/* openTlsSteps */.rD)(target, observed);
+	const [step] = (0,tls_steps/* pendingTlsSteps */.mK)(target, observed);
 	if (step === undefined)
 		return undefined;
 	// The previous phase had nothing to do, but only its target has the release and flags that members keep.
@@ -8145,7 +8158,7 @@ const planCluster = (input) => {
 	const { target, moving, now, newToken = release_and_token/* NEW_TOKEN */.ny } = input;
 	const refuse = (plan) => (0,plan_step/* finalStep */.xu)(plan, target);
 	const observed = withoutLeavingHosts(target, input.observed);
-	const situation = judgeSituation(target, observed);
+	const situation = classifySituation(target, observed);
 	if (situation.kind === 'mixed')
 		return refuse((0,blocked/* blocked */.Z5)(situation.summary, { findings: situation.findings }));
 	const refusal = refusalOfClusterState(target, observed, situation);
@@ -8167,7 +8180,7 @@ const planCluster = (input) => {
 		const waypoints = (0,steps_waypoints/* waypointsTo */.T)({ ...withFlagsKept(target, input), release }, observed, now);
 		return { ...planNextWaypoint(waypoints, observed, { now, moved: moving }), logLines };
 	}
-	const notFresh = situation.kind === 'fresh' ? (0,who_joins_and_leaves/* refusalOfBootstrap */.A9)(target, input.observed) : undefined;
+	const notFresh = situation.kind === 'fresh' ? (0,membership_change/* refusalOfBootstrap */.A9)(target, input.observed) : undefined;
 	if (notFresh)
 		return refuse(notFresh);
 	const withRealToken = (0,release_and_token/* withNewToken */.sM)({ ...target, release }, newToken);
@@ -8249,7 +8262,7 @@ const PHASES = [
 	{ plan: enableTls, owns: ['members', 'addresses', 'release', 'directories'] },
 ];
 const planNextStep = (inputs, observed, options) => {
-	const asked = (0,members_networks/* withSourcesKept */.Xh)((0,rollout/* withoutIneffectiveLimit */.ct)(inputs), observed);
+	const asked = (0,members_networks/* withSourceAddressesKept */.gp)((0,rollout/* withoutIneffectiveLimit */.ct)(inputs), observed);
 	const marked = (step) => withPointOfNoReturn(step, asked, observed, options.now);
 	const other = planOtherOperation(asked, observed, options.now);
 	const step = other
@@ -8285,10 +8298,10 @@ const withStuckMembers = (plan, desired, observed) => {
 	if (desired.operation !== 'deploy' && desired.operation !== 'backup')
 		return plan;
 	const handled = (0,stage/* membersIn */.Jp)(plan.stages, 'roll', 'certificates', 'take-out', 'remove', 'disband');
-	const isLeft = ({ member }) => !handled.includes(member);
-	const frozen = desired.operation === 'deploy' ? (0,checks_frozen/* frozenHosts */.c6)(observed).filter(isLeft) : [];
+	const isUnhandled = ({ member }) => !handled.includes(member);
+	const frozen = desired.operation === 'deploy' ? (0,checks_frozen/* frozenHosts */.c6)(observed).filter(isUnhandled) : [];
 	const deleted = observed.hosts
-		.filter(isLeft)
+		.filter(isUnhandled)
 		.flatMap((host) => (0,plan_findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), (0,database/* deletedDataFindings */.EZ)(desired, observed, host)));
 	const findings = [...frozen.map((host) => frozenMemberFinding(desired, observed, host)), ...deleted];
 	if (findings.length === 0)
@@ -8626,9 +8639,9 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   My: function() { return /* binding */ setupDifferences; },
-/* harmony export */   WJ: function() { return /* binding */ unprovenMemberFindings; },
 /* harmony export */   dx: function() { return /* binding */ planSetup; },
 /* harmony export */   iG: function() { return /* binding */ membershipWarnings; },
+/* harmony export */   uP: function() { return /* binding */ unverifiedMemberFindings; },
 /* harmony export */   ui: function() { return /* binding */ copiedFileChanges; }
 /* harmony export */ });
 /* harmony import */ var _cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(46501);
@@ -8636,7 +8649,7 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(39606);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_drop_in_text_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(50163);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(87357);
@@ -8652,7 +8665,7 @@ const sortedBy = (rows, keyOf) => [...rows].sort((a, b) => (keyOf(a) < keyOf(b) 
 /* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98872);
 /* harmony import */ var _copy_model_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(35878);
 /* harmony import */ var _model_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(61114);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(93752);
+/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(93956);
 
 
 
@@ -8697,10 +8710,10 @@ const planSetup = (desired, observed, joiner) => {
 		now,
 		flags: [...(0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .flagsDifferingFromModel */ .Fm)(model, member, host, layout), ...joinFlags],
 	};
-	const folders = foldersForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileFolders */ .gT)(model.host));
-	const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, folders);
+	const directories = directoriesForNewMember(model, layout, (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .fileDirectories */ .g)(model.host));
+	const copy = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .planFilesOfBlankHost */ .Wu)(request, directories);
 	return {
-		setup: { layout, folders, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .forecastOfNewHost */ .b_)(request, copy) },
+		setup: { layout, folders: directories, copy, foreseen: (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .forecastOfNewHost */ .b_)(request, copy) },
 		findings: [
 			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .blankHostFindings */ .VA)(request),
 			...(0,_checks_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .unbindableFindings */ .Zf)(member, host, request.flags),
@@ -8717,18 +8730,21 @@ const missingUserFindings = ({ etcdUser }, { users }, { pairs, etcdctlPair }) =>
 		next: `first deploy without this host, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_0__/* .showName */ .$i)(name)}: { root: true } in users; or set etcd-user and etcd-password`,
 	});
 };
-const foldersForNewMember = (model, layout, more) => {
+const directoriesForNewMember = (model, layout, otherPaths) => {
 	const { serviceUser, adopted } = layout;
-	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .dataFolders */ .ij)(layout);
-	return (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .withParents */ .M2)([...data, ...more.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
+	const data = (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .dataDirectories */ .Qx)(layout);
+	return (0,_model_js__WEBPACK_IMPORTED_MODULE_13__/* .withParents */ .M2)([...data, ...otherPaths.filter((path) => (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path))]).map((path) => {
 		const fact = (0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .pathFactAt */ .de)(model?.host, path);
-		const usual = data.includes(path)
+		const defaults = data.includes(path)
 			? { path, mode: '700', owner: serviceUser, group: adopted?.serviceGroup ?? '' }
 			: { path, mode: '755', owner: 'root', group: 'root' };
 		// The parent of a WAL directory may be shared with other programs.
-		const isEtcds = path === layout.dataDir ||
+		const belongsToEtcd = path === layout.dataDir ||
 			(data.includes(path) && serviceUser !== 'root' && fact?.owner === serviceUser);
-		return { kind: isEtcds ? 'data' : 'folder', ...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : usual) };
+		return {
+			kind: belongsToEtcd ? 'data' : 'folder',
+			...(0,_copy_model_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortableOwner */ .Tb)(fact && !fact.isUnsafe ? fact : defaults),
+		};
 	});
 };
 const planJoinUnderExistingUnit = (desired, observed, joiner) => {
@@ -8754,7 +8770,7 @@ const planJoinUnderExistingUnit = (desired, observed, joiner) => {
 		problem: `cannot join under ${units[0]?.path}, because ${why}`,
 		next: 'correct that with the tool that set it up, or uninstall etcd there to have the host set up like the others',
 	}));
-	const folders = host.hasMemberData ? [] : foldersForNewMember(model, layout, []);
+	const folders = host.hasMemberData ? [] : directoriesForNewMember(model, layout, []);
 	return { findings, setup: firstStart && { layout, folders, firstStart, foreseen: { adopted } } };
 };
 const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model }) => {
@@ -8763,14 +8779,14 @@ const whyFilesCannotJoin = ({ release }, { cluster }, host, { member, now, model
 	const version = host.binaries.etcd?.version ?? '';
 	const name = settings.get('name') ?? 'default';
 	const certificate = host.files.peerCertificate;
-	const isOfCluster = cluster &&
+	const belongsToCluster = cluster &&
 		((0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl) !== undefined ||
 			host.dataOf?.clusterId === cluster.clusterId ||
-			(0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_14__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
+			(0,_membership_change_js__WEBPACK_IMPORTED_MODULE_14__/* .isUnitOfCluster */ .Mf)(host, cluster) ||
 			namesOnlyItself(settings, member));
 	const address = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_18__/* .bareHost */ .n0)(new URL(member.peerUrl).hostname);
 	const reasons = [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!isOfCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!belongsToCluster, `it lists no member of ${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_19__/* .clusterNamed */ .Q)(cluster?.clusterId)}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(version === '' ||
 			((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(version) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_20__/* .minorOf */ .Hs)(release.version) && !wasUpgradedFrom(release.version, host)), `it starts ${version ? `etcd ${version}` : 'no etcd that works'}, and the others run ${release.version}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(!['', member.name].includes(name) && !name.includes('%'), `it names the member ${name}`),
@@ -8793,16 +8809,16 @@ const wasUpgradedFrom = (release, { binaries, adopted }) => (0,_etcd_drop_in_tex
 const hasPeerCertificate = (host) => Boolean((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .lastFlag */ .p3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .startFlagsOf */ .VP)(host), 'peer-cert-file')) || (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .usesAutoTls */ .l3)((0,_state_added_tls_js__WEBPACK_IMPORTED_MODULE_9__/* .startFlagsOf */ .VP)(host), 'peer-auto-tls');
 const namesOnlyItself = (settings, { name, peerUrl }) => ['', `${name}=${peerUrl}`].includes(settings.get('initial-cluster') ?? '');
 const setupDifferences = ({ release }, { name }, { layout, copy }) => {
-	const listed = (files) => files.map(({ path }) => path).join(', ');
+	const listPaths = (files) => files.map(({ path }) => path).join(', ');
 	const details = copy
 		? [
 			['user', copy.users.map((user) => `${user}, if missing`).join('; ')],
-			['release', `etcd ${release.version} in ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_2__/* .folderOf */ .yS)(copy.program)}`],
+			['release', `etcd ${release.version} in ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_2__/* .parentOf */ .gN)(copy.program)}`],
 			[
 				'certificate',
-				listed([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
+				listPaths([...copy.caFiles, ...copy.pairs.flatMap(({ certificate, key }) => [certificate, key])]),
 			],
-			['unit', `like those of ${copy.model}: ${listed([...copy.environmentFiles, ...copy.files])}`],
+			['unit', `like those of ${copy.model}: ${listPaths([...copy.environmentFiles, ...copy.files])}`],
 		]
 		: [
 			[
@@ -8819,7 +8835,7 @@ const copiedFileChanges = ({ name }, setup) => (setup?.copy?.files ?? []).map(({
 	after: (0,_differences_text_diff_js__WEBPACK_IMPORTED_MODULE_7__/* .sha256 */ .sc)(content),
 	diff: [],
 }));
-const unprovenMemberFindings = (observed, members) => members.flatMap((member) => {
+const unverifiedMemberFindings = (observed, members) => members.flatMap((member) => {
 	const { adopted, dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_15__/* .hostOf */ .w4)(observed, member);
 	const { cluster } = observed;
 	const row = cluster && (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_11__/* .listedAt */ .PL)(cluster, member.peerUrl);
@@ -8851,7 +8867,7 @@ const membershipWarnings = (observed, change) => {
 	const wildcards = wildcardWarnings(observed, change);
 	if (!hosts.some(_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .isAdopted */ .YP))
 		return wildcards;
-	const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((place) => member !== 'etcd' && place?.includes(member)));
+	const isNamedAfterMember = hosts.some(({ member, adopted }) => [adopted?.layout.serviceName, adopted?.layout.dataDir].some((nameOrPath) => member !== 'etcd' && nameOrPath?.includes(member)));
 	return [
 		...wildcards,
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(isNamedAfterMember && joining.some(({ member }) => isBlank(member)), "a new member gets the service name and data directory of another one, which have that member's name in them: have the tool that set up this cluster use the same there, or it would start a second etcd"),
@@ -8879,7 +8895,7 @@ const membershipWarnings = (observed, change) => {
 /* harmony export */   de: function() { return /* binding */ pathFactAt; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59359);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(55640);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
@@ -8908,13 +8924,13 @@ const membershipWarnings = (observed, change) => {
 
 const pathFactAt = (host, path) => host?.paths?.find((fact) => fact.path === path);
 const withPortableOwner = ({ path, mode, owner, group }) => {
-	const named = (name) => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name);
-	return { path, mode, owner: named(owner), group: named(group) };
+	const nameOrRoot = (name) => (/^(?:UNKNOWN|\d*)$/.test(name) ? 'root' : name);
+	return { path, mode, owner: nameOrRoot(owner), group: nameOrRoot(group) };
 };
 const isCertificateValidFor = (member, pem, caPem, now) => {
 	const x509 = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem)?.x509;
-	const named = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address);
-	return named !== undefined && ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
+	const match = (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(member.address) ? x509?.checkIP(member.address) : x509?.checkHost(member.address);
+	return match !== undefined && ((0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .daysLeft */ .H_)(pem, now) ?? -1) >= 0 && (caPem === '' || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, caPem));
 };
 const tlsFilesByPort = ({ model: { host }, layout: { adopted: { files }, }, }) => ['server', 'peer']
 	.map((port) => ({
@@ -8931,13 +8947,13 @@ const uniqueBy = (all, keyOf) => [
 ];
 const hasCertificateAndKey = (host, { certificate, key }) => [certificate, key].every(({ path }) => pathFactAt(host, path) !== undefined);
 const certificatesToIssue = (request) => uniqueBy(tlsFilesByPort(request), ({ certificate }) => certificate.path).flatMap((port) => {
-	const asked = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
-	if (asked === undefined || hasCertificateAndKey(request.host, port))
+	const wanted = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .certificateRequestForNewMember */ .mC)(request.desired, request.model, request, port.role);
+	if (wanted === undefined || hasCertificateAndKey(request.host, port))
 		return [];
-	// No new key is readable by everybody, even if the model's is. etcd may have needed that, so it owns it.
+	// A new key is never world-readable. If the model's is, etcd may rely on that, so etcd owns the new key.
 	const isPublic = /[4-7]$/.test(port.key.mode);
 	const key = isPublic ? { ...port.key, mode: '600', owner: request.layout.serviceUser } : port.key;
-	return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: asked };
+	return { certificate: withPortableOwner(port.certificate), key: withPortableOwner(key), request: wanted };
 });
 const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	const { configs, units } = (0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .startFiles */ .Ew)(host);
@@ -8951,15 +8967,15 @@ const rewrittenStartFiles = ({ model: { host }, flags }) => {
 	});
 	return [
 		...configs.map(({ path, text }) => file(path, (0,_etcd_settings_config_keys_js__WEBPACK_IMPORTED_MODULE_1__/* .editConfigText */ .kJ)(text, flagsFor(path)) ?? '')),
-		...units.map(({ path, text }, at) => {
-			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataChecks */ .M8)(text, host.adopted.layout), flagsFor(path)), at === units.length - 1 ? added : []);
-			// Our drop-in records the URLs that were requested for its member.
+		...units.map(({ path, text }, index) => {
+			const changed = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withVariables */ .sO)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)((0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .withoutDataChecks */ .M8)(text, host.adopted.layout), flagsFor(path)), index === units.length - 1 ? added : []);
+			// etcd-deploy's drop-in records the metrics URLs that were requested for its member.
 			const isRecorded = metrics !== undefined && (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_2__/* .isOurOverrideFile */ .bA)({ path });
 			return file(path, isRecorded ? changed.replace(/(?<=^# metrics-urls: ).*/m, (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .quoteWord */ .XW)(metrics)) : changed);
 		}),
 	];
 };
-const planFilesOfBlankHost = (request, folders) => {
+const planFilesOfBlankHost = (request, directories) => {
 	const { model, host, layout, flags } = request;
 	const pairs = certificatesToIssue(request);
 	const caFiles = uniqueBy(tlsFilesByPort(request), ({ ca }) => ca.path)
@@ -8970,7 +8986,7 @@ const planFilesOfBlankHost = (request, folders) => {
 		.map(withPortableOwner);
 	const files = rewrittenStartFiles(request);
 	const owned = [
-		...folders,
+		...directories,
 		...pairs.flatMap(({ certificate, key }) => [certificate, key]),
 		...caFiles,
 		...environmentFiles,
@@ -8999,7 +9015,7 @@ const whyNotCopyable = ({ model: { host }, flags }) => [
 	...(host.paths ?? []).flatMap(({ path, isUnsafe }) => isUnsafe ? `${path} is behind a link that a user can change` : []),
 ];
 const whyCertificateNotIssuable = (request, { pem, caPem, certificate, key, ca }) => {
-	const { issuerPem, caPem: given } = request.desired.certificates;
+	const { issuerPem, caPem: inputCaPem } = request.desired.certificates;
 	const leaf = (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_5__/* .readCertificate */ .w$)(pem);
 	const why = leaf ? (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_6__/* .whyNotReissuable */ .p)(leaf) : 'cannot be read';
 	if (why !== undefined)
@@ -9010,9 +9026,9 @@ const whyCertificateNotIssuable = (request, { pem, caPem, certificate, key, ca }
 	// A plan is often made in a job that does not have the key.
 	if (issuerPem === undefined && request.desired.mode === 'do')
 		return 'neither ca-key nor ca-sign-command is set';
-	if (caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)((issuerPem ?? '') + given, caPem))
+	if (caPem !== '' && !(0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)((issuerPem ?? '') + inputCaPem, caPem))
 		return `${ca.path} does not trust the CA in ca-cert`;
-	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, given) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isFromSameAuthority */ .qW)(pem, request.desired.certificates, caPem)
+	return (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isTrustedBy */ .Z8)(pem, inputCaPem) || (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_7__/* .isFromSameAuthority */ .qW)(pem, request.desired.certificates, caPem)
 		? undefined
 		: `the certificate of ${request.model.member.name}, which is its model, does not come from the CA in ca-cert`;
 };
@@ -9041,16 +9057,16 @@ const newMemberTlsFindings = (request, port) => {
 const blankHostFindings = (request) => {
 	const { desired, model, member, host, layout } = request;
 	const { version } = desired.release;
-	const program = pathFactAt(host, layout.adopted.program);
+	const binary = pathFactAt(host, layout.adopted.program);
 	const findings = [
 		...whyNotCopyable(request).map((why) => ({
 			kind: 'model-not-copyable',
 			problem: `cannot be set up like ${model.member.name}, because ${why}`,
 			next: `add it with the tool that set up the others${(0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .fitsOwnLayout */ .N)(model.host) ? ', or first deploy with layout set to own' : ''}`,
 		})),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
-		...(program && program.content.trim() !== version
-			? [fileInTheWayFinding(program.path, `is not etcd ${version}`)]
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_13__/* .when */ .z)(host.service.loadState === 'loaded', fileInTheWayFinding((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout), `does not advertise ${member.peerUrl}`)),
+		...(binary && binary.content.trim() !== version
+			? [fileInTheWayFinding(binary.path, `is not etcd ${version}`)]
 			: []),
 		...tlsFilesByPort(request).flatMap((port) => newMemberTlsFindings(request, port)),
 		...(0,_model_js__WEBPACK_IMPORTED_MODULE_11__/* .prerequisitePaths */ .Pz)(model.host)
@@ -9069,7 +9085,7 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 	const textAt = (path) => files.find((file) => file.path === path)?.content;
 	const configOf = ({ config }) => config && { config: { ...config, lines: textAt(config.path) ?? '' } };
 	const units = adopted.units.map(({ path, unitText }) => ({ path, unitText: textAt(path) ?? unitText }));
-	const dropIn = textAt((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn);
+	const dropIn = textAt((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn);
 	const override = { ...(dropIn !== undefined && { unitText: dropIn }), ...configOf(adopted.override) };
 	const text = [...units.map(({ unitText }) => unitText), dropIn ?? ''].join('\n');
 	const argv = (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_4__/* .replaceFlagValues */ .nI)(process?.argv.join('\t') ?? '', flags).split('\t');
@@ -9097,6 +9113,291 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 
 /***/ }),
 
+/***/ 93956:
+/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
+
+/* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   $A: function() { return /* binding */ hostRole; },
+/* harmony export */   A9: function() { return /* binding */ refusalOfBootstrap; },
+/* harmony export */   Mf: function() { return /* binding */ isUnitOfCluster; },
+/* harmony export */   U6: function() { return /* binding */ joiningFlags; },
+/* harmony export */   WC: function() { return /* binding */ describeMembershipChange; },
+/* harmony export */   dJ: function() { return /* binding */ mustRestartFirst; },
+/* harmony export */   n: function() { return /* binding */ removedFirst; },
+/* harmony export */   pA: function() { return /* binding */ membershipChange; }
+/* harmony export */ });
+/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
+/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
+/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
+/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
+/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
+/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
+/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
+/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
+/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
+/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
+/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51766);
+/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
+/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
+/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
+/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
+/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
+/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
+/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
+/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+
+const hostRole = (desired, observed, cluster, member) => {
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	if (host.hasMemberData)
+		return roleOfHostWithData(host, cluster, member, listed);
+	// During a migration to TLS, a lost voter may be listed with another scheme than its replacement gets.
+	const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
+	const memberDesired = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member);
+	const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(memberDesired, observed, member);
+	const empty = kind === 'bare' || kind === 'lost';
+	if (!empty ||
+		host.process !== undefined ||
+		(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(memberDesired, observed, member) !== undefined)
+		return 'unclear';
+	// A start that fails before the WAL exists leaves a database, which a full disk may have truncated.
+	const isDamaged = host.damaged !== undefined;
+	const leftover = (host.adopted !== undefined || isDamaged) &&
+		!host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._, listed: false, votes: false } };
+	if (row === undefined)
+		return { member, reason: 'it is not a member yet', ...leftover };
+	if (row.isLearner && row.name === '' && !isDamaged)
+		return { member, reason: UNFINISHED, added: row.id };
+	const was = row.name === '' ? 'was added and has never started' : 'ran there before';
+	return {
+		member,
+		reason: `it holds no data of member ${row.id}, which ${was}`,
+		replaces: replacedMember(row),
+	};
+};
+const isUnitOfCluster = (host, { members }) => {
+	const initialCluster = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
+	const urls = initialCluster.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
+	return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, url)));
+};
+const UNFINISHED = 'an earlier run added it and did not finish';
+const replacedMember = ({ id, isLearner }) => ({
+	id,
+	listed: true,
+	votes: !isLearner,
+});
+const roleOfHostWithData = (host, cluster, member, row) => {
+	const { dataOf, damaged } = host;
+	// Data of another cluster is never replaced, because somebody may need it.
+	if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
+		return row === undefined || row.isLearner ? 'unclear' : 'taken';
+	}
+	const owner = cluster.members.find(({ id }) => id === dataOf?.memberId);
+	if (row === undefined && owner?.isLearner === true) {
+		const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`;
+		return { member, reason, replaces: replacedMember(owner) };
+	}
+	if (row !== undefined && damaged !== undefined) {
+		return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) };
+	}
+	// A damaged log may not even show which member it belongs to.
+	const unreadableId = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
+	const removedId = dataOf === undefined ? unreadableId : owner ? undefined : dataOf.memberId;
+	if (row?.isLearner === true) {
+		const added = { member, reason: UNFINISHED, added: row.id };
+		return removedId === undefined
+			? added
+			: { ...added, replaces: { id: removedId, listed: false, votes: false } };
+	}
+	const holds = `it holds the data of member ${removedId}, which was removed`;
+	// An entry that never started may belong to a cluster that was bootstrapped again, without this data.
+	const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
+	if (removedId === undefined || !isGone || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
+		return row === undefined ? 'unclear' : 'taken';
+	return row === undefined
+		? { member, reason: holds, replaces: { id: removedId, listed: false, votes: false } }
+		: { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) };
+};
+const removedFirst = ({ joining, leaving, }) => [
+	...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
+	...leaving.filter(({ listed, up }) => listed && !up),
+];
+const membershipChange = (desired, observed) => {
+	const { cluster, hosts } = observed;
+	const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
+	if (cluster === undefined || cluster.elsewhere !== undefined || unfinished)
+		return undefined;
+	const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member));
+	if (roles.includes('unclear'))
+		return undefined;
+	const newMembers = roles.filter((role) => typeof role === 'object');
+	// etcd has one learner at a time.
+	const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
+	const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
+	const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
+	const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id));
+	const leaving = [
+		...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
+		...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
+	];
+	if (joining.length + leaving.length === 0)
+		return undefined;
+	return {
+		staying: desired.members.filter((_, index) => roles[index] === 'taken'),
+		joining,
+		leaving,
+		findings: [
+			...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusFinding */ .mP)(desired, observed, row))),
+			...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
+		],
+	};
+};
+const wrongHostFindings = (observed, cluster, member) => {
+	const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
+		return [];
+	const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
+	const isOurs = dataOf.clusterId === cluster.clusterId;
+	if (isOurs && owner === undefined)
+		return [];
+	return [
+		{
+			kind: 'leaving-host-has-other-data',
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
+			problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataOf.clusterId)}`,
+			next: 'check its line in hosts, especially ssh=',
+		},
+	];
+};
+const removalByLeave = (observed, cluster, member) => {
+	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
+	if (row !== undefined) {
+		return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
+	}
+	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
+	const { hasMemberData, dataOf, service } = host;
+	const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
+	if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
+		return [];
+	const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
+	const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
+	return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }];
+};
+const removalByPrune = (observed, row) => ({
+	...listedState(observed, row),
+	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfRow */ .I6)(row),
+	reason: 'it is not listed in hosts, and prune is true',
+	reached: false,
+});
+const listedState = (observed, row) => ({
+	id: row.id,
+	listed: true,
+	votes: !row.isLearner,
+	up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
+});
+const refusalOfBootstrap = (desired, observed) => {
+	const findings = [
+		...leavingHostFindings(desired, observed),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(desired.prune === true, PRUNE_WITHOUT_CLUSTER),
+	];
+	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
+};
+const PRUNE_WITHOUT_CLUSTER = {
+	kind: 'prune-without-cluster',
+	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutInput */ .qj)('prune'),
+	problem: 'removes members of an existing cluster, but there is none on these hosts',
+	next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
+};
+const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatMap((member) => {
+	const evidence = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .classifyHost */ .R)(desired, observed, member);
+	const traces = evidence.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .stoppedEtcdEvidence */ .fh)(desired, observed, member) : evidence;
+	if (traces === undefined || traces.kind === 'marked')
+		return [];
+	return [
+		{
+			kind: 'leave-without-cluster',
+			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
+			problem: `is marked to leave, and ${traces.clause}`,
+			next: `start etcd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
+		},
+	];
+});
+const describeMembershipChange = (listed, change) => {
+	const { joining, leaving } = change;
+	const removedLast = leaving.filter(({ listed, up }) => listed && up);
+	const steps = [
+		...removedFirst(change).map(voterChangeOnRemoval),
+		...joining.map(() => 1),
+		...removedLast.map(voterChangeOnRemoval),
+	];
+	const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
+	const fewest = Math.min(...voters);
+	const [replaced, added] = [
+		joining.filter(({ replaces }) => replaces?.listed),
+		joining.filter(({ replaces }) => !replaces?.listed),
+	];
+	const parts = [
+		...describeAction('replace', replaced),
+		...describeAction('add', added),
+		...describeAction('remove', leaving.filter((entry) => entry.listed)),
+		...describeAction('clean up the host of', leaving.filter((entry) => !entry.listed)),
+	];
+	return {
+		summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
+		quorum: {
+			voters: fewest,
+			quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(fewest),
+			tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(fewest),
+			note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
+		},
+	};
+};
+const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
+const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
+const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
+const mustRestartFirst = (current, observed, change, moving) => {
+	const currentAmong = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
+	const staying = currentAmong(change.staying);
+	const needsRestart = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member).service.activeState !== 'active' ||
+		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
+		moving.some((entry) => entry.member.name === member.name);
+	if (currentAmong(change.joining.map(({ member }) => member)).length > 0)
+		return false;
+	return staying.some(needsRestart) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isClosedToPeers */ .T)(staying, observed);
+};
+const joiningFlags = (present, joining) => joining.map((_, index) => {
+	const members = [
+		...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
+		...joining.slice(0, index + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
+	];
+	return [
+		{ name: 'initial-cluster', value: members.join(',') },
+		{ name: 'initial-cluster-state', value: 'existing' },
+	];
+});
+
+
+/***/ }),
+
 /***/ 61114:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
@@ -9107,12 +9408,12 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 /* harmony export */   Jk: function() { return /* binding */ boundAddresses; },
 /* harmony export */   M2: function() { return /* binding */ withParents; },
 /* harmony export */   Pz: function() { return /* binding */ prerequisitePaths; },
+/* harmony export */   Qx: function() { return /* binding */ dataDirectories; },
 /* harmony export */   Wp: function() { return /* binding */ environmentPaths; },
+/* harmony export */   _T: function() { return /* binding */ pathsToObserve; },
 /* harmony export */   cF: function() { return /* binding */ reachableAddresses; },
 /* harmony export */   eR: function() { return /* binding */ startsEtcd; },
-/* harmony export */   gT: function() { return /* binding */ fileFolders; },
-/* harmony export */   ij: function() { return /* binding */ dataFolders; },
-/* harmony export */   j2: function() { return /* binding */ pathQuestions; },
+/* harmony export */   g: function() { return /* binding */ fileDirectories; },
 /* harmony export */   mC: function() { return /* binding */ certificateRequestForNewMember; },
 /* harmony export */   rN: function() { return /* binding */ nextStartSettings; },
 /* harmony export */   vF: function() { return /* binding */ usesDiscovery; },
@@ -9123,7 +9424,7 @@ const forecastOfNewHost = ({ desired, model, host, layout, flags }, { files, fla
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_facts_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(39606);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(87357);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(55640);
@@ -9159,21 +9460,21 @@ const chooseModelMember = (desired, hosts) => {
 	return host && member && { member, host, second };
 };
 const nextStartSettings = (host) => new Map((0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.map(({ name, value = '' }) => [name, value]));
-const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .startLine */ .F0)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host).units).program !== '' ||
+const startsEtcd = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .parseStartLine */ .oy)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host).units).program !== '' ||
 	(0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_5__/* .etcdCommand */ .Ij)((0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_6__/* .parseExecStart */ .z2)(host.service.unit?.text ?? '') ?? []) !== undefined;
 const usesDiscovery = (host) => (0,_etcd_unit_foreign_start_js__WEBPACK_IMPORTED_MODULE_4__/* .foreignSettings */ .UA)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host)).all.some(({ name, value }) => value !== '' && /^discovery(?:-srv|-endpoints)?$/.test(name));
-const renamedForMember = (text, ofSecond, from, to) => {
-	if (text === ofSecond)
+const renamedForMember = (text, secondText, from, to) => {
+	if (text === secondText)
 		return text;
-	const own = ['name', 'address'].find((key) => text.includes(from[key]) && !ofSecond.includes(from[key]));
-	if (own)
-		return text.replaceAll(from[own], to[own]);
-	const [words = [], others = []] = [text, ofSecond].map((one) => one.split(/([^a-z\d])/i));
-	const start = words.findIndex((word, at) => word !== others[at]);
-	const end = words.findLastIndex((word, at) => word !== others.at(at - words.length));
+	const field = ['name', 'address'].find((key) => text.includes(from[key]) && !secondText.includes(from[key]));
+	if (field)
+		return text.replaceAll(from[field], to[field]);
+	const [parts = [], secondParts = []] = [text, secondText].map((one) => one.split(/([^a-z\d])/i));
+	const start = parts.findIndex((word, at) => word !== secondParts[at]);
+	const end = parts.findLastIndex((word, at) => word !== secondParts.at(at - parts.length));
 	return start < 0 || end < start
 		? text
-		: [...words.slice(0, start), to.name, ...words.slice(end + 1)].join('');
+		: [...parts.slice(0, start), to.name, ...parts.slice(end + 1)].join('');
 };
 const FILE_FLAGS = {
 	ca: 'trusted-ca-file',
@@ -9186,31 +9487,31 @@ const FILE_FLAGS = {
 const ROLES = Object.keys(FILE_FLAGS);
 const layoutForNewMember = ({ layout: { dataDir, walDir } }, model, member) => {
 	const { layout } = model.host.adopted;
-	const places = layout.adopted;
+	const installation = layout.adopted;
 	const fileFor = (role) => {
-		const file = places.files[role];
-		const ofSecond = model.second?.adopted.layout.adopted?.files[role].path ?? '';
-		const folder = `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(file.path)}/`;
-		if (file.path === '' || !ofSecond.startsWith(folder))
+		const file = installation.files[role];
+		const secondPath = model.second?.adopted.layout.adopted?.files[role].path ?? '';
+		const directory = `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(file.path)}/`;
+		if (file.path === '' || !secondPath.startsWith(directory))
 			return file;
-		const name = renamedForMember(file.path.slice(folder.length), ofSecond.slice(folder.length), model.member, member);
-		return { ...file, path: folder + name };
+		const name = renamedForMember(file.path.slice(directory.length), secondPath.slice(directory.length), model.member, member);
+		return { ...file, path: directory + name };
 	};
 	const files = Object.fromEntries(ROLES.map((role) => [role, fileFor(role)]));
-	const distinct = (all) => new Set(ROLES.map((role) => all[role].path)).size;
-	// Members with unrelated file names could give a key the name of its certificate.
-	const adopted = distinct(files) === distinct(places.files) ? { ...places, files } : places;
+	const countPaths = (all) => new Set(ROLES.map((role) => all[role].path)).size;
+	// If the members' file names are unrelated, renaming could give a key the same path as its certificate.
+	const adopted = countPaths(files) === countPaths(installation.files) ? { ...installation, files } : installation;
 	return { ...layout, dataDir, walDir, adopted };
 };
-const ON_EVERY_HOST = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
+const LOOPBACK_OR_WILDCARD = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|\[?::1?\]?)$/;
 const reachableAddresses = ({ address }, host) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .isIpAddress */ .oX)(address) ? [address] : (host.addressesOfName ?? []).filter((one) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(one));
 const boundAddresses = (host) => ['listen-client-urls', 'listen-peer-urls']
 	.flatMap((flag) => (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .socketsOf */ .mg)((host && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_3__/* .knownSettings */ .Xd)(host)) ?? [], flag))
 	.map(({ address }) => address)
 	.filter((address) => !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(address) && !(0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_2__/* .isEveryAddress */ .SW)(address));
-const addressOfSameFamily = (theirs, addresses) => addresses.find((address) => address.includes(':') === theirs.includes(':')) ?? addresses[0];
+const addressOfSameFamily = (modelAddress, addresses) => addresses.find((address) => address.includes(':') === modelAddress.includes(':')) ?? addresses[0];
 const givenAddressesFor = (member, flag) => {
-	const standIn = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .standInAddress */ .ek)(member);
+	const standIn = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .substituteAddress */ .fm)(member);
 	if (!flag.startsWith('listen-'))
 		return member.peer === undefined ? undefined : [member.address];
 	if (flag.startsWith('listen-client-'))
@@ -9219,7 +9520,7 @@ const givenAddressesFor = (member, flag) => {
 		return (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .bindAddresses */ .Yu)(member).peer.slice(0, 1);
 	return standIn === undefined ? undefined : [standIn];
 };
-const urlsAtGiven = (url, addresses) => {
+const urlsAtAddresses = (url, addresses) => {
 	if (!url.startsWith('http') || !URL.canParse(url))
 		return [url];
 	const staysLocal = (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)((0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_12__/* .bareHost */ .n0)(new URL(url).hostname));
@@ -9232,22 +9533,22 @@ const urlsAtGiven = (url, addresses) => {
 const urlsForNewMember = (member, addresses, { name, value }) => {
 	const given = givenAddressesFor(member, name);
 	if (given)
-		return [...new Set(value.split(',').flatMap((url) => urlsAtGiven(url.trim(), given)))].join(',');
-	const own = (theirs) => {
+		return [...new Set(value.split(',').flatMap((url) => urlsAtAddresses(url.trim(), given)))].join(',');
+	const replaceHost = (modelAddress) => {
 		if (!name.startsWith('listen-'))
 			return new URL(member.peerUrl).hostname;
 		// etcd listens only at IP addresses.
-		const address = addressOfSameFamily(theirs, addresses) ?? '0.0.0.0';
+		const address = addressOfSameFamily(modelAddress, addresses) ?? '0.0.0.0';
 		return address.includes(':') ? `[${address}]` : address;
 	};
 	const urls = value
 		.split(',')
 		.map((url) => url
 		.trim()
-		.replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => (ON_EVERY_HOST.test(host) ? host : own(host))));
+		.replace(/(?<=^https?:\/\/).+(?=:\d+\/?$)/, (host) => LOOPBACK_OR_WILDCARD.test(host) ? host : replaceHost(host)));
 	const portOf = (url) => url.slice(url.lastIndexOf(':'));
-	const everywhere = (url) => urls.find((one) => one === `${url.split('//')[0]}//0.0.0.0${portOf(url)}`);
-	return [...new Set(urls.map((url) => everywhere(url) ?? url))].join(',');
+	const findWildcardUrl = (url) => urls.find((one) => one === `${url.split('//')[0]}//0.0.0.0${portOf(url)}`);
+	return [...new Set(urls.map((url) => findWildcardUrl(url) ?? url))].join(',');
 };
 const flagsDifferingFromModel = (model, member, host, layout) => {
 	const settings = nextStartSettings(model.host);
@@ -9264,23 +9565,23 @@ const flagsDifferingFromModel = (model, member, host, layout) => {
 		...ROLES.map((role) => ({ name: FILE_FLAGS[role], value: layout.adopted.files[role].path })),
 	].filter(({ name, value }) => value !== (settings.get(name) ?? ''));
 };
-const certificateRequestForNewMember = (desired, { member: from, host, second }, { member, host: blank }, role) => {
+const certificateRequestForNewMember = (desired, { member: from, host, second }, { member, host: newHost }, role) => {
 	const [leaf, other] = [host, second].map((one) => (0,_pki_certificate_js__WEBPACK_IMPORTED_MODULE_8__/* .readCertificate */ .w$)(one?.files[role]?.text ?? ''));
 	if (leaf === undefined)
 		return undefined;
 	const { sans, subject, key } = desired.certificates;
-	const [ofModel = [], ofSecond = []] = [host, second].map(boundAddresses);
-	const bound = [...ofModel, ...ofSecond].filter((one) => ofModel.includes(one) !== ofSecond.includes(one));
-	const taken = [
+	const [modelAddresses = [], secondAddresses = []] = [host, second].map(boundAddresses);
+	const bound = [...modelAddresses, ...secondAddresses].filter((one) => modelAddresses.includes(one) !== secondAddresses.includes(one));
+	const memberSpecific = [
 		...(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_11__/* .stayingAndLeavingMembers */ .KB)(desired).flatMap(({ name, address }) => [name, address]),
 		...bound,
 	];
 	const shared = [...(other ?? leaf).sans.dns, ...(other ?? leaf).sans.ips];
-	const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter((name) => taken.includes(name) || !shared.includes(name));
+	const dropped = [...leaf.sans.dns, ...leaf.sans.ips].filter((name) => memberSpecific.includes(name) || !shared.includes(name));
 	const hasName = leaf.sans.dns.includes(from.name) && /^[a-z][a-z\d.-]*$/i.test(member.name);
 	const addresses = leaf.sans.ips
 		.filter((ip) => dropped.includes(ip) && !(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .isLoopbackAddress */ .Ow)(ip))
-		.flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, blank)) ?? []);
+		.flatMap((ip) => addressOfSameFamily(ip, reachableAddresses(member, newHost)) ?? []);
 	const add = [...new Set([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_13__/* .allAddressesOf */ .dG)(member), ...addresses]), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_14__/* .when */ .z)(hasName, member.name), ...sans];
 	const request = (0,_pki_reissue_js__WEBPACK_IMPORTED_MODULE_9__/* .requestLike */ .f)(leaf, { replace: new Map(dropped.map((name) => [name, ''])), add });
 	const commonName = (text) => renamedForMember(text, other?.subject.find(([type]) => type === 'CN')?.[1] ?? text, from, member).slice(0, 64);
@@ -9297,7 +9598,7 @@ const unitValues = ({ service, adopted: { layout } }, key) => {
 	const specifiers = { n: `${layout.serviceName}.service`, N: layout.serviceName, p: prefix, i: instance };
 	return (0,_etcd_unit_rewrite_start_js__WEBPACK_IMPORTED_MODULE_7__/* .valuesInEffect */ .Tn)(service.unit?.text ?? '', key).map((value) => value.replace(/%([nNpi])/g, (_, letter) => specifiers[letter]));
 };
-const unitPaths = (host, key) => unitValues(host, key).map((value) => (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutEndingSlashes */ .Hj)(value.replace(/^-/, '')));
+const unitPaths = (host, key) => unitValues(host, key).map((value) => (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .withoutTrailingSlashes */ .A$)(value.replace(/^-/, '')));
 const environmentPaths = (host) => unitPaths(host, 'EnvironmentFile');
 const startFiles = (host) => {
 	const { units, configs = [] } = (0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_10__/* .startOf */ .GH)(host);
@@ -9313,42 +9614,45 @@ const prerequisitePaths = (host) => {
 		.flatMap(([, value]) => value.match(/(?<=^|=)\/[^,]+/g) ?? []);
 	return [...new Set([...commands, ...files])].filter((path) => path !== program.path && path !== layout.adopted?.program);
 };
-const dataFolders = ({ dataDir, walDir }) => walDir === '' ? [dataDir] : [dataDir, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(walDir)];
-const withParents = (folders) => {
-	const chain = (path) => /^\/./.test(path) ? [...chain((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS)(path)), path] : [];
-	return [...new Set(folders.flatMap(chain))];
+const dataDirectories = ({ dataDir, walDir }) => walDir === '' ? [dataDir] : [dataDir, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(walDir)];
+const withParents = (directories) => {
+	const chain = (path) => /^\/./.test(path) ? [...chain((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN)(path)), path] : [];
+	return [...new Set(directories.flatMap(chain))];
 };
 const copiedPaths = (host) => {
 	const { configs, units } = startFiles(host);
 	return [...[...configs, ...units].map(({ path }) => path), ...environmentPaths(host)];
 };
-const fileFolders = (host) => {
+const fileDirectories = (host) => {
 	const { program, layout } = host.adopted;
 	const tls = ROLES.map((role) => layout.adopted?.files[role].path ?? '');
 	const logs = nextStartSettings(host).get('log-outputs')?.split(',') ?? [];
 	return [
-		...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .folderOf */ .yS),
+		...[program.path, ...tls, ...logs, ...copiedPaths(host)].map(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .parentOf */ .gN),
 		...unitPaths(host, 'WorkingDirectory'),
 	];
 };
-const questionsAboutPaths = (kind, paths) => [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }));
-const pathQuestions = (desired, hosts) => {
-	const joinsOn = ({ member, hasMemberData }) => desired.members.find(({ name }) => name === member && !hasMemberData);
-	const model = hosts.some(joinsOn) ? chooseModelMember(desired, hosts) : undefined;
+const toPathQueries = (kind, paths) => [...new Set(paths)].filter((path) => path.startsWith('/')).map((path) => ({ kind, path }));
+const pathsToObserve = (desired, hosts) => {
+	const joiningMemberOn = ({ member, hasMemberData }) => desired.members.find(({ name }) => name === member && !hasMemberData);
+	const model = hosts.some(joiningMemberOn) ? chooseModelMember(desired, hosts) : undefined;
 	return hosts.map((host) => {
 		if (model?.host === host) {
-			const folders = withParents([...dataFolders(model.host.adopted.layout), ...fileFolders(model.host)]);
-			return questionsAboutPaths('entry', [...folders, ...copiedPaths(model.host)]);
+			const directories = withParents([
+				...dataDirectories(model.host.adopted.layout),
+				...fileDirectories(model.host),
+			]);
+			return toPathQueries('entry', [...directories, ...copiedPaths(model.host)]);
 		}
-		const member = joinsOn(host);
+		const member = joiningMemberOn(host);
 		if (!model || !member || host.adopted)
 			return [];
 		const { files } = layoutForNewMember(desired, model, member).adopted;
 		const pathsOf = (...roles) => roles.map((role) => files[role].path);
 		return [
-			...questionsAboutPaths('program', [model.host.adopted.program.path]),
-			...questionsAboutPaths('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
-			...questionsAboutPaths('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisitePaths(model.host)]),
+			...toPathQueries('program', [model.host.adopted.program.path]),
+			...toPathQueries('certificate', pathsOf('ca', 'peerCa', 'serverCertificate', 'peerCertificate')),
+			...toPathQueries('entry', [...pathsOf('serverKey', 'peerKey'), ...prerequisitePaths(model.host)]),
 		];
 	});
 };
@@ -9365,7 +9669,7 @@ __webpack_require__.d(__webpack_exports__, {
   k8: function() { return /* binding */ joinSourceFindings; },
   n: function() { return /* binding */ networkFindings; },
   kE: function() { return /* binding */ uncoveredRoutes; },
-  Xh: function() { return /* binding */ withSourcesKept; }
+  gp: function() { return /* binding */ withSourceAddressesKept; }
 });
 
 // EXTERNAL MODULE: ./src/cluster/addresses.ts
@@ -9424,9 +9728,9 @@ var hosts = __webpack_require__(7234);
 var new_address = __webpack_require__(78604);
 ;// CONCATENATED MODULE: ./src/plan/members/networks.ts
 /*
- * Members in several networks. A member accepts a peer only from an address in that peer's certificate
- * (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's host chooses that address by its
- * routes. So a certificate follows the routes to where the others are, and to where they will be.
+ * Checks for members in several networks. A member accepts a peer only from an address in that peer's
+ * certificate (etcd client/pkg/transport/listener_tls.go, checkCertSAN), and the peer's routes determine that
+ * source address. A certificate must therefore cover the routes to all current and future peer addresses.
  */
 
 
@@ -9449,52 +9753,52 @@ var new_address = __webpack_require__(78604);
 
 
 const routesFrom = ({ networks }, { name }) => networks?.find(({ member }) => member === name)?.routes ?? [];
-const withSourcesKept = (asked, observed) => {
+const withSourceAddressesKept = (requested, observed) => {
 	if (observed.networks === undefined)
-		return asked;
-	const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(asked);
+		return requested;
+	const everyone = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(requested);
 	const listed = (observed.cluster?.members ?? []).flatMap(({ peerUrls }) => peerUrls);
 	const peers = [...everyone.map(({ peerUrl }) => peerUrl), ...listed].map((peerUrl) => (0,addresses/* peerAddressOf */.uN)({ peerUrl }));
-	const withSources = (member) => {
+	const withSourceAddresses = (member) => {
 		const kept = routesFrom(observed, member)
-			.filter(({ to, from }) => peers.includes(to) && (0,new_address/* isCoveredNow */.l9)(observed, member, from))
+			.filter(({ to, from }) => peers.includes(to) && (0,new_address/* isInPeerCertificate */.Zu)(observed, member, from))
 			.flatMap(({ from }) => (0,findings/* when */.z)(!(0,addresses/* allAddressesOf */.dG)(member).includes(from), from));
 		return kept.length === 0
 			? member
 			: { ...member, sources: [...new Set([...(member.sources ?? []), ...kept])] };
 	};
-	return (0,cluster_desired/* withMembersReplaced */.U7)(asked, everyone.map(withSources));
+	return (0,cluster_desired/* withMembersReplaced */.U7)(requested, everyone.map(withSourceAddresses));
 };
 const getsOtherAddresses = (member, host) => !host.hasMemberData || !(0,read_unit/* hasAddressesOf */.m_)((0,current_member/* unitTextOf */.X7)(host), member);
 const networkFindings = (desired, observed) => {
-	const isTheirs = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w4)(observed, member));
-	const ours = desired.members.filter((member) => !isTheirs(member));
-	const changing = ours.filter((member) => getsOtherAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
-	const about = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
-	const ofHosts = [
+	const staysAdopted = (member) => (0,observed_host/* keepsOtherLayout */.H)(desired, (0,hosts/* hostOf */.w4)(observed, member));
+	const managed = desired.members.filter((member) => !staysAdopted(member));
+	const changing = managed.filter((member) => getsOtherAddresses(member, (0,hosts/* hostOf */.w4)(observed, member)));
+	const findingsFor = (members, find) => members.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), find(member)));
+	const hostFindings = [
 		...unresolvedNameFindings(desired, observed),
-		...about(desired.members.filter(isTheirs), (member) => theirAddressFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
-		...about(ours, (member) => localListenerFindings(desired, member)),
-		...about(desired.members, (member) => firstStartFindings(desired, member, (0,hosts/* hostOf */.w4)(observed, member), isTheirs(member))),
-		...about(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
+		...findingsFor(desired.members.filter(staysAdopted), (member) => adoptedAddressFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
+		...findingsFor(managed, (member) => localListenerFindings(desired, member)),
+		...findingsFor(desired.members, (member) => firstStartFindings(desired, member, (0,hosts/* hostOf */.w4)(observed, member), staysAdopted(member))),
+		...findingsFor(changing, (member) => listenFindings(member, (0,hosts/* hostOf */.w4)(observed, member))),
 	];
-	if (ofHosts.length > 0 || changing.length === 0 || observed.networks === undefined)
-		return ofHosts;
-	// New members have a check of their own, which knows who is lost.
+	if (hostFindings.length > 0 || changing.length === 0 || observed.networks === undefined)
+		return hostFindings;
+	// New members are checked separately, by code that knows which members are lost.
 	const moving = changing.filter((member) => (0,hosts/* hostOf */.w4)(observed, member).hasMemberData);
 	const links = observed.links.filter(({ to }) => moving.some(({ name }) => name === to));
 	return [
 		...(0,bootstrap/* reachabilityFindings */.ei)(desired.members, { ...observed, links }),
 		...(desired.layouts
 			? []
-			: about(ours, (member) => sourceFindings(desired, observed, member, desired.members, { mayMove: true }))),
+			: findingsFor(managed, (member) => sourceAddressFindings(desired, observed, member, desired.members, { mayMove: true }))),
 	];
 };
-const firstStartFindings = (desired, member, host, isTheirs) => {
+const firstStartFindings = (desired, member, host, staysAdopted) => {
 	if (host.addresses === undefined || host.runBy !== undefined)
 		return [];
 	const startsAnew = desired.operation === 'restore' || !host.hasMemberData;
-	if (isTheirs && (0,adopted/* isAdopted */.YP)(host)) {
+	if (staysAdopted && (0,adopted/* isAdopted */.YP)(host)) {
 		const next = 'correct that with the tool that set it up, or give the host that address';
 		return startsAnew
 			? (0,checks_addresses/* unbindableFindings */.Zf)(member, host, (0,added_tls/* startFlagsOf */.VP)(host)).map((one) => ({ ...one, next }))
@@ -9530,14 +9834,14 @@ const uncoveredRoutes = (observed, member, names, peers) => {
 	return routesFrom(observed, member).filter(({ to, from }) => targets.includes(to) && !names.includes(from));
 };
 const rejectedRoute = (observed, member, names, peers) => {
-	const isLookedUp = names.some((name) => name !== 'localhost' && !(0,cluster_member/* isIpAddress */.oX)(name));
+	const hasDnsName = names.some((name) => name !== 'localhost' && !(0,cluster_member/* isIpAddress */.oX)(name));
 	const lacksOwnAddress = routesFrom(observed, member).some(({ to, from }) => to === (0,addresses/* peerAddressOf */.uN)(member) && from !== to);
-	if (isLookedUp || lacksOwnAddress || (0,addresses/* standInAddress */.ek)(member) !== undefined)
+	if (hasDnsName || lacksOwnAddress || (0,addresses/* substituteAddress */.fm)(member) !== undefined)
 		return undefined;
 	return uncoveredRoutes(observed, member, names, peers)[0];
 };
 const skipsSourceCheck = (flags) => flags.some(({ name, value }) => name.endsWith('peer-skip-client-san-verification') && value !== 'false');
-const sourceFindings = (desired, observed, member, peers, { mayMove = false } = {}) => {
+const sourceAddressFindings = (desired, observed, member, peers, { mayMove = false } = {}) => {
 	const { members, certificates, etcd } = desired;
 	const { dns, ips } = (0,issue/* memberCertificateRequest */.vK)({ member, members, certificates }).sans;
 	const route = rejectedRoute(observed, member, [...dns, ...ips], peers);
@@ -9547,16 +9851,16 @@ const sourceFindings = (desired, observed, member, peers, { mayMove = false } = 
 	return [
 		{
 			kind: 'source-address-not-in-certificate',
-			problem: rejectionOf(route),
+			problem: describeRejection(route),
 			next: `${move}add ${route.from} to certificate-sans`,
 			advice: { set: { 'certificate-sans': [...certificates.sans, route.from].join() } },
 		},
 	];
 };
-const rejectionOf = ({ to, from }) => `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`;
-const joinSourceFindings = (desired, observed, old, coming) => {
-	const withTls = coming.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
-	const ofOld = (member) => {
+const describeRejection = ({ to, from }) => `its host connects to ${to} from ${from}, and the member there would reject a certificate without that address`;
+const joinSourceFindings = (desired, observed, existing, joining) => {
+	const withTls = joining.filter(({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl));
+	const checkExisting = (member) => {
 		const host = (0,hosts/* hostOf */.w4)(observed, member);
 		const names = (0,foreseen_certificate/* namesOfCertificate */.TF)(host.files.peerCertificate);
 		const route = rejectedRoute(observed, member, names, withTls);
@@ -9567,16 +9871,16 @@ const joinSourceFindings = (desired, observed, old, coming) => {
 			: !skipsSourceCheck(desired.etcd.args);
 		if (route === undefined || names.length === 0 || !isChecked)
 			return [];
-		const finding = { kind: 'source-address-not-in-certificate', problem: rejectionOf(route) };
+		const finding = { kind: 'source-address-not-in-certificate', problem: describeRejection(route) };
 		if (desired.layouts)
 			return [{ ...finding, next: `first have the tool that set it up add ${route.from} to its certificate` }];
-		const [unasked] = sourceFindings(desired, observed, member, coming);
+		const [missingFromInputs] = sourceAddressFindings(desired, observed, member, joining);
 		return [
-			unasked ?? {
+			missingFromInputs ?? {
 				...finding,
 				next: 'first deploy with only the present members, and finish any CA rotation (ca-rotation: finish)',
 				advice: {
-					onlyHosts: old.map(({ address }) => address),
+					onlyHosts: existing.map(({ address }) => address),
 					set: { 'ca-rotation': 'finish' },
 					isFirst: true,
 				},
@@ -9584,12 +9888,12 @@ const joinSourceFindings = (desired, observed, old, coming) => {
 		];
 	};
 	return [
-		...old.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), ofOld(member))),
-		...(desired.layouts ? [] : coming).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceFindings(desired, observed, member, old))),
+		...existing.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), checkExisting(member))),
+		...(desired.layouts ? [] : joining).flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), sourceAddressFindings(desired, observed, member, existing))),
 	];
 };
-const theirAddressFindings = (member, host) => {
-	if (!(0,addresses/* hasAddressWords */.QK)(member))
+const adoptedAddressFindings = (member, host) => {
+	if (!(0,addresses/* hasAddressOptions */.fr)(member))
 		return [];
 	const bound = (0,in_force/* socketsOf */.mg)((0,settings_settings/* serviceSettings */.xw)(host)?.known ?? [], 'listen-client-urls').map(({ address }) => address);
 	const unbound = bound.length === 0 || bound.some(in_force/* isEveryAddress */.SW)
@@ -9614,13 +9918,13 @@ const theirAddressFindings = (member, host) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Al: function() { return /* binding */ refusalWithoutCertificate; },
-/* harmony export */   Qn: function() { return /* binding */ refusalOfMoving; },
 /* harmony export */   UT: function() { return /* binding */ hasOldAddress; },
+/* harmony export */   W3: function() { return /* binding */ refusalOfAddressChange; },
+/* harmony export */   Zu: function() { return /* binding */ isInPeerCertificate; },
 /* harmony export */   db: function() { return /* binding */ movedWithoutCertificate; },
 /* harmony export */   h7: function() { return /* binding */ withNewAddresses; },
 /* harmony export */   h_: function() { return /* binding */ refusalOfClonedData; },
-/* harmony export */   iT: function() { return /* binding */ withOldAddresses; },
-/* harmony export */   l9: function() { return /* binding */ isCoveredNow; }
+/* harmony export */   iT: function() { return /* binding */ withOldAddresses; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
@@ -9646,7 +9950,7 @@ const hasOldAddress = (observed, { member, row, up }) => {
 	const { address } = (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row);
 	return (up || address === (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member) || (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).addresses?.includes(address) === true);
 };
-const refusalOfMoving = (desired, observed, moved) => {
+const refusalOfAddressChange = (desired, observed, moved) => {
 	const findings = [
 		...moved.flatMap(otherNameFindings),
 		...oldAddressFindings(desired, observed, moved),
@@ -9658,9 +9962,9 @@ const oldAddressFindings = ({ certificates: { sans } }, { cluster, networks }, m
 	if (cluster === undefined || cluster.members.length === 1)
 		return [];
 	const uncovered = moved.flatMap(({ member, row, up, was }) => {
-		// Its routes show which addresses it needs (networks.ts), unless NAT puts another in their place.
+		// networks.ts derives the needed addresses from the routes, unless NAT changes the source address.
 		const hasRoutes = networks?.some((one) => one.member === member.name && one.routes.length > 0);
-		if (was && hasRoutes && (was.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .standInAddress */ .ek)(was) === undefined))
+		if (was && hasRoutes && (was.peer !== undefined || (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .substituteAddress */ .fm)(was) === undefined))
 			return [];
 		const [old] = (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([(0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .memberOfRow */ .I6)(row).address]).ips;
 		const isCovered = old === undefined || (0,_pki_der_js__WEBPACK_IMPORTED_MODULE_0__/* .splitSansByKind */ .DS)([...(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member), ...sans]).ips.includes(old);
@@ -9697,8 +10001,8 @@ const otherNameFindings = ({ member, row }) => (0,_findings_js__WEBPACK_IMPORTED
 const withOldAddresses = (desired, moved) => ({
 	...desired,
 	members: desired.members.map((member) => {
-		const was = moved.find((one) => one.member.name === member.name);
-		return was ? atListedAddress(was) : member;
+		const move = moved.find((one) => one.member.name === member.name);
+		return move ? atListedAddress(move) : member;
 	}),
 });
 const atListedAddress = ({ member, row, was }) => {
@@ -9717,10 +10021,10 @@ const atListedAddress = ({ member, row, was }) => {
 		sources: (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .allAddressesOf */ .dG)(member),
 	};
 };
-const isCoveredNow = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
+const isInPeerCertificate = (observed, member, address) => (0,_certificates_foreseen_certificate_js__WEBPACK_IMPORTED_MODULE_2__/* .namesOfCertificate */ .TF)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member).files.peerCertificate).includes(address);
 const movedWithoutCertificate = (observed, moved) => observed.cluster?.members.length === 1 || !moved.every(({ up }) => up)
 	? []
-	: moved.filter(({ member, was }) => was && !isCoveredNow(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
+	: moved.filter(({ member, was }) => was && !isInPeerCertificate(observed, member, (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .peerAddressOf */ .uN)(member)));
 const refusalWithoutCertificate = (moved) => (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)('member addresses cannot be changed now', {
 	findings: moved.map(({ member }) => ({
 		kind: 'new-address-not-in-certificate',
@@ -9795,7 +10099,7 @@ const describeClonedData = ({ cluster, hosts }, member, { dataOf }) => {
 /* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(65644);
 /* harmony import */ var _new_address_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(78604);
 /* harmony import */ var _plan_members_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(12762);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93752);
+/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(93956);
 
 
 
@@ -9813,50 +10117,53 @@ const membersWithOutdatedList = ({ cluster, hosts }) => cluster === undefined
 		return found && found.works === 'no' ? [found] : [];
 	});
 const isStillListed = ({ dataOf }, { members }) => dataOf === undefined || members.some(({ id }) => id === dataOf.memberId);
-const planOutdatedListRepair = (asked, observed, now) => {
-	const old = membersWithOutdatedList(observed);
+const planOutdatedListRepair = (requested, observed, now) => {
+	const outdated = membersWithOutdatedList(observed);
 	const { cluster, hosts } = observed;
 	const isUnfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
-	if (cluster === undefined || old.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
+	if (cluster === undefined || outdated.length === 0 || cluster.elsewhere !== undefined || isUnfinished)
 		return undefined;
-	const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_6__/* .withOldAddresses */ .iT)(asked, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)(asked, observed));
+	const { leaving, prune, ...desired } = (0,_new_address_js__WEBPACK_IMPORTED_MODULE_6__/* .withOldAddresses */ .iT)(requested, (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_5__/* .findMovedMembers */ .Qh)(requested, observed));
 	const everyone = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .stayingAndLeavingMembers */ .KB)({ ...desired, ...(leaving && { leaving }) });
 	const listed = everyone.filter(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, peerUrl) !== undefined);
-	const isOld = ({ name }) => old.some(({ member }) => member === name);
-	const correct = listed.filter((member) => !isOld(member) && hasStatus(cluster, member));
-	if (correct.length === 0) {
-		return { plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, old) }), desired: asked };
+	const isOutdated = ({ name }) => outdated.some(({ member }) => member === name);
+	const upToDate = listed.filter((member) => !isOutdated(member) && hasStatus(cluster, member));
+	if (upToDate.length === 0) {
+		return {
+			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(ALL_AFFECTED, { findings: manualRepairFindings(desired, outdated) }),
+			desired: requested,
+		};
 	}
-	const begun = unfinishedRepair(desired, observed, everyone);
+	const interrupted = unfinishedRepair(desired, observed, everyone);
 	const known = everyone.map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
 	const unlisted = everyone.filter((member) => !listed.includes(member));
 	const unknown = cluster.members
 		.filter(({ id }) => !known.includes(id))
 		.map((row) => ({ ...notInHostsFinding(row), ...(0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .remedyAtOldPort */ .Wd)({ members: unlisted }, row) }));
-	const affected = listed.find(isOld);
-	const joining = begun ?? (affected && replacementFor(cluster, affected, old));
+	const affected = listed.find(isOutdated);
+	const joining = interrupted ?? (affected && replacementFor(cluster, affected, outdated));
 	if (joining === undefined)
 		return {
-			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...unknown, ...old.map(waitingFinding)] }),
-			desired: asked,
+			plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(CANNOT_REPAIR, { findings: [...unknown, ...outdated.map(waitingFinding)] }),
+			desired: requested,
 		};
 	const staying = listed
 		.filter(({ name }) => name !== joining.member.name)
-		// The first of them gives the snapshot.
-		.sort((one, other) => Number(correct.includes(other)) - Number(correct.includes(one)));
+		// The snapshot is taken from the first member.
+		.sort((one, other) => Number(upToDate.includes(other)) - Number(upToDate.includes(one)));
 	const members = everyone.filter((member) => staying.includes(member) || member.name === joining.member.name);
 	const change = { staying, joining: [joining], leaving: [], findings: unknown };
 	const planned = (0,_plan_members_js__WEBPACK_IMPORTED_MODULE_7__/* .planMembers */ .v)({ ...desired, members }, observed, change, now);
 	if (planned.plan.kind === 'blocked') {
-		const findings = [...(planned.plan.findings ?? []), ...old.map(waitingFinding)];
-		return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: asked };
+		const findings = [...(planned.plan.findings ?? []), ...outdated.map(waitingFinding)];
+		return { plan: { ...planned.plan, summary: CANNOT_REPAIR, findings }, desired: requested };
 	}
-	const rest = old.length > 1 || begun ? '; other affected members are repaired next' : '';
+	const rest = outdated.length > 1 || interrupted ? '; other affected members are repaired next' : '';
 	return {
 		...planned,
 		plan: {
 			...planned.plan,
-			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .summaryOf */ .YG)(cluster.clusterId, `replace ${joining.member.name}, which ${begun ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
+			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_3__/* .summaryOf */ .YG)(cluster.clusterId, `replace ${joining.member.name}, which ${interrupted ? 'an earlier run began to repair' : 'uses an outdated member list'}`),
 			notes: [
 				`a restart would not repair it; nothing else is changed until all members use the current member list${rest}`,
 			],
@@ -9873,14 +10180,14 @@ const waitingFinding = ({ member, says }) => ({
 });
 const hasStatus = ({ statuses = [] }, { name }) => statuses.some(({ member }) => member === name);
 const unfinishedRepair = (desired, observed, everyone) => {
-	const roles = everyone.map((member) => (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
+	const roles = everyone.map((member) => (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_8__/* .hostRole */ .$A)(desired, observed, observed.cluster, member));
 	return roles.find((role) => typeof role === 'object' && (role.added !== undefined || role.replaces?.listed === false));
 };
-const replacementFor = (cluster, member, old) => {
+const replacementFor = (cluster, member, outdated) => {
 	const { id, isLearner } = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_4__/* .listedAt */ .PL)(cluster, member.peerUrl);
 	return {
 		member,
-		reason: `it ${old.find((entry) => entry.member === member.name).says}`,
+		reason: `it ${outdated.find((entry) => entry.member === member.name).says}`,
 		replaces: { id, listed: true, votes: !isLearner, serves: true },
 	};
 };
@@ -9890,7 +10197,7 @@ const notInHostsFinding = (row) => ({
 	problem: 'is in the member list but not in hosts, and a repair must check all members',
 	next: `add its host to hosts, with that address or peer=; if that host is permanently lost, run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `etcdctl member remove ${row.id}`}`,
 });
-const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
+const manualRepairFindings = (desired, outdated) => outdated.map(({ member, says }) => {
 	const { dataDir, serviceName } = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_9__/* .layoutOf */ .aH)(desired, { name: member });
 	return {
 		kind: 'only-old-members',
@@ -9946,7 +10253,7 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 /* harmony import */ var _warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__ = __webpack_require__(49689);
 /* harmony import */ var _adopted_js__WEBPACK_IMPORTED_MODULE_25__ = __webpack_require__(47712);
 /* harmony import */ var _networks_js__WEBPACK_IMPORTED_MODULE_26__ = __webpack_require__(91455);
-/* harmony import */ var _who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(93752);
+/* harmony import */ var _membership_change_js__WEBPACK_IMPORTED_MODULE_27__ = __webpack_require__(93956);
 
 
 
@@ -9983,31 +10290,31 @@ const manualRepairFindings = (desired, old) => old.map(({ member, says }) => {
 
 
 
-const memberChangeFindings = (desired, observed, { staying, joining, leaving, findings, serving = [], asked }) => {
-	const coming = joining.map(({ member }) => member);
-	const old = [...staying, ...serving];
+const memberChangeFindings = (desired, observed, { staying, joining, leaving, findings, serving = [], requestedVersion }) => {
+	const newMembers = joining.map(({ member }) => member);
+	const existing = [...staying, ...serving];
 	return [
 		...findings,
 		...quorumFindings(observed, { joining, leaving }),
 		...staying.flatMap((member) => stayingMemberFindings((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member)),
-		...(coming.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).adopted)
-			? old.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(old, joining)))
+		...(newMembers.some((member) => !(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .layoutOf */ .aH)(desired, member).adopted)
+			? existing.flatMap((member) => trustFindings(desired, observed, member, adviceOnNewCa(existing, joining)))
 			: []),
-		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: old }, observed, new Map()),
+		...(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_12__/* .linkFindings */ .To)({ ...desired, members: existing }, observed, new Map()),
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_9__/* .restartFindings */ .Es)(desired, observed),
 		...joining.flatMap(({ member, replaces, added }) => (0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .newMemberFindings */ .vF)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_28__/* .desiredFor */ .ER)(desired, member), observed, member, {
 			expectsFiles: (replaces ?? added) !== undefined,
 		})),
-		...staying.flatMap((member) => localPeerFindings(observed, member, coming)),
-		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...old, ...coming], observed),
-		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_26__/* .joinSourceFindings */ .k8)(desired, observed, old, coming),
-		...takenNameFindings(coming, leaving),
+		...staying.flatMap((member) => localPeerFindings(observed, member, newMembers)),
+		...(0,_bootstrap_bootstrap_js__WEBPACK_IMPORTED_MODULE_7__/* .reachabilityFindings */ .ei)([...existing, ...newMembers], observed),
+		...(0,_networks_js__WEBPACK_IMPORTED_MODULE_26__/* .joinSourceFindings */ .k8)(desired, observed, existing, newMembers),
+		...takenNameFindings(newMembers, leaving),
 		...(joining.length > 0 ? (0,_release_downgrade_js__WEBPACK_IMPORTED_MODULE_17__/* .enabledDowngradeFindings */ .V7)(observed, 'no new member can start meanwhile') : []),
-		...(joining.length > 0 ? joinReleaseFindings(desired, asked) : []),
+		...(joining.length > 0 ? joinReleaseFindings(desired, requestedVersion) : []),
 	];
 };
 const quorumFindings = ({ cluster }, change) => {
-	const down = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
+	const down = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .removedFirst */ .n)(change).flatMap(({ member, votes, serves }) => votes && serves !== true ? [member.name] : []);
 	const voters = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(cluster?.members ?? []);
 	const [left, quorum] = [voters - down.length, (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_29__/* .quorumOf */ .NI)(voters)];
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(down.length > 0 && left < quorum, {
@@ -10017,8 +10324,8 @@ const quorumFindings = ({ cluster }, change) => {
 		next: 'bring back any disks or hosts that you can, and start etcd there; see docs/lost-quorum.md',
 	});
 };
-const localPeerFindings = (observed, member, coming) => {
-	if (coming.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
+const localPeerFindings = (observed, member, newMembers) => {
+	if (newMembers.every(({ peerUrl }) => (0,_locate_places_js__WEBPACK_IMPORTED_MODULE_15__/* .isLocalUrl */ .Lr)(peerUrl)))
 		return [];
 	// An earlier phase normally restarts it with an open port. This guards the cases in which it does not.
 	const awaitsRestart = observed.cluster?.members.length === 1 && (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_5__/* .isClosedToPeers */ .T)([member], observed);
@@ -10049,35 +10356,35 @@ const stayingMemberFindings = (desired, observed, member) => {
 		},
 	];
 };
-const trustFindings = (desired, observed, member, remedy) => {
+const trustFindings = (desired, observed, member, fix) => {
 	const { files } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
 	const distrusted = (0,_pki_trust_js__WEBPACK_IMPORTED_MODULE_4__/* .droppedCaNames */ .FF)(desired.certificates.issuerPem ?? '', files.ca?.text ?? '');
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(distrusted.length > 0, {
 		kind: 'new-ca-not-trusted',
 		about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name),
 		problem: `does not trust ${distrusted.join(', ')}, from which new members would get their certificates`,
-		...remedy,
+		...fix,
 	});
 };
-const adviceOnNewCa = (old, joining) => {
+const adviceOnNewCa = (existing, joining) => {
 	const listed = joining.filter(({ replaces, added }) => replaces?.listed === true || added !== undefined);
 	if (listed.length === 0) {
 		return {
 			next: 'deploy that CA first, with hosts as the member list is now',
-			advice: { onlyHosts: old.map(({ address }) => address), isFirst: true },
+			advice: { onlyHosts: existing.map(({ address }) => address), isFirst: true },
 		};
 	}
 	const names = listed.map(({ member }) => member.name).join(' and ');
-	const consents = [
+	const requiredInputs = [
 		'prune',
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(old.length % 2 === 0, 'allow-even-members'),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(old.length <= 2, 'allow-downtime'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(existing.length % 2 === 0, 'allow-even-members'),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(existing.length <= 2, 'allow-downtime'),
 	];
 	const next = `deploy once with the previous ca-cert and its key, which brings ${names} into the cluster, and rotate the CA after that; ` +
-		`if that key is gone, deploy the new CA with only ${old.map(({ name }) => name).join(' and ')} in hosts and with ${consents.join(', ')} set to true, then add ${names} again`;
+		`if that key is gone, deploy the new CA with only ${existing.map(({ name }) => name).join(' and ')} in hosts and with ${requiredInputs.join(', ')} set to true, then add ${names} again`;
 	return { next, advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } };
 };
-const takenNameFindings = (coming, leaving) => coming
+const takenNameFindings = (newMembers, leaving) => newMembers
 	.filter(({ name }) => leaving.some(({ member, up }) => up && member.name === name))
 	.map((member) => ({
 	kind: 'name-in-use',
@@ -10085,61 +10392,65 @@ const takenNameFindings = (coming, leaving) => coming
 	problem: 'has the name of a running member that will be removed',
 	next: 'give it another name: write name=NAME after its address',
 }));
-const joinReleaseFindings = (desired, asked) => {
+const joinReleaseFindings = (desired, requestedVersion) => {
 	const { archive, version } = desired.release;
-	if (['', version].includes(asked))
+	if (['', version].includes(requestedVersion))
 		return [];
-	const begin = `new members begin with ${version}, which the others run`;
+	const reason = `new members begin with ${version}, which the others run`;
 	return [
-		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .unknownFlagFindings */ .z$)(desired, version, `${begin}: set it once all members run ${asked}`),
+		...(0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .unknownFlagFindings */ .z$)(desired, version, `${reason}: set it once all members run ${requestedVersion}`),
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(archive !== '' && !archive.includes('{version}'), {
 			kind: 'archive-of-other-release',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutInput */ .qj)('archive'),
-			problem: `contains etcd ${asked}, but ${begin}`,
+			problem: `contains etcd ${requestedVersion}, but ${reason}`,
 			next: 'write {version} in its name, or change the release in a run of its own',
 		}),
 	];
 };
-const planMembers = (asked, observed, change, now) => {
+const planMembers = (requested, observed, change, now) => {
 	const { staying, joining, leaving } = change;
-	const stop = (plan) => ({ plan, desired: asked });
+	const refuse = (plan) => ({ plan, desired: requested });
 	// Every old member may be removed, once new ones have taken their places.
 	const serving = leaving.flatMap(({ member, up, reached }) => (up && reached ? [member] : []));
 	const old = [...staying, ...serving].map(({ name }) => name);
 	const oldHosts = observed.hosts.filter(({ member }) => old.includes(member));
-	const runs = runningRelease(asked, { ...observed, hosts: oldHosts });
-	if (!runs.ok)
-		return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', runs));
-	const target = targetForNewMembers(asked, versionForNewMembers(asked, observed, change, runs.release.version), oldHosts, now);
+	const running = runningRelease(requested, { ...observed, hosts: oldHosts });
+	if (!running.ok)
+		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('version is not set, and the members run different releases', running));
+	const target = targetForNewMembers(requested, versionForNewMembers(requested, observed, change, running.release.version), oldHosts, now);
 	const joiners = planJoiners(target, observed, change, now);
 	const layouts = joiners.flatMap(({ member, setup }) => setup ? [[member.name, setup.layout]] : []);
 	const desired = layouts.length === 0
 		? target
 		: { ...target, layouts: { ...target.layouts, ...Object.fromEntries(layouts) } };
 	const findings = [
-		...memberChangeFindings(desired, observed, { ...change, serving, asked: asked.release.version }),
-		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .unprovenMemberFindings */ .WJ)(observed, [...staying, ...serving]),
+		...memberChangeFindings(desired, observed, {
+			...change,
+			serving,
+			requestedVersion: requested.release.version,
+		}),
+		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .unverifiedMemberFindings */ .uP)(observed, [...staying, ...serving]),
 		...joiners.flatMap(({ member, findings = [] }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .withSubject */ .t)((0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .aboutMembers */ .zp)(member.name), findings)),
 	];
 	if (findings.length > 0)
-		return stop((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
+		return refuse((0,_blocked_js__WEBPACK_IMPORTED_MODULE_6__/* .blocked */ .Z5)('the members cannot be changed now', { findings }));
 	const cluster = observed.cluster;
 	const firstStarts = joiners.map((joiner) => planJoinerHost(desired, observed, joiner, now));
 	const files = joiners.flatMap(({ member, setup }) => (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .copiedFileChanges */ .ui)(member, setup));
 	const warnings = [
 		...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .membershipWarnings */ .iG)(observed, change),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(asked.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(requested.stopAfter !== undefined && joining.length > 0, `stop-after does not limit new members, which get the requested settings and etcd ${target.release.version}: ${joining.map(({ member }) => member.name).join(', ')}`),
 		...staying
 			.map((member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member))
 			.flatMap((host) => (0,_warnings_risks_js__WEBPACK_IMPORTED_MODULE_24__/* .riskWarnings */ .f0)(desired, host, (0,_cluster_observed_host_js__WEBPACK_IMPORTED_MODULE_32__/* .keepsOtherLayout */ .H)(desired, host))),
 	];
-	const leaders = (staying.length > 0 ? staying : serving).map(({ name }) => ({
+	const snapshotCandidates = (staying.length > 0 ? staying : serving).map(({ name }) => ({
 		member: name,
 		host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, { name }),
 		leads: cluster.statuses?.some(({ member, isLeader }) => member === name && isLeader) === true,
 	}));
-	const from = asked.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(leaders));
-	const description = (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__/* .describeMembershipChange */ .WC)(cluster.members, change);
+	const snapshotSource = requested.snapshot.when === 'never' ? undefined : (0,_stages_change_js__WEBPACK_IMPORTED_MODULE_19__/* .followerFirst */ .dj)((0,_checks_database_js__WEBPACK_IMPORTED_MODULE_10__/* .preferringIntactData */ .EM)(snapshotCandidates));
+	const description = (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .describeMembershipChange */ .WC)(cluster.members, change);
 	return {
 		desired,
 		plan: {
@@ -10153,7 +10464,10 @@ const planMembers = (asked, observed, change, now) => {
 				desired,
 				observed,
 				skipsVerdict: true,
-				snapshotOn: from && { member: from.member, reason: 'before the first member is added or removed' },
+				snapshotOn: snapshotSource && {
+					member: snapshotSource.member,
+					reason: 'before the first member is added or removed',
+				},
 				membership: { ...change, firstStarts },
 			}),
 			...(0,_plan_js__WEBPACK_IMPORTED_MODULE_16__/* .summaryOf */ .YG)(cluster.clusterId, description.summary),
@@ -10171,15 +10485,15 @@ const planJoiners = (desired, observed, { joining, leaving }, now) => {
 		...leaving.flatMap(({ id, up }) => (up ? [] : id)),
 	];
 	const present = observed.cluster.members.filter(({ id }) => !absent.includes(id));
-	return (0,_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_27__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, turn) => {
-		const joiner = { ...joining[turn], joinFlags };
+	return (0,_membership_change_js__WEBPACK_IMPORTED_MODULE_27__/* .joiningFlags */ .U6)(present, joining).map((joinFlags, index) => {
+		const joiner = { ...joining[index], joinFlags };
 		return { ...joiner, ...(0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .planSetup */ .dx)(desired, observed, { ...joiner, now }) };
 	});
 };
 const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags }, now) => {
-	const seen = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
+	const observedHost = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member);
 	// The replaced member is stopped by then.
-	const host = replaces ? { ...seen, process: undefined } : seen;
+	const host = replaces ? { ...observedHost, process: undefined } : observedHost;
 	if (setup) {
 		const unit = { member: member.name, settled: '', setup };
 		return { member, host, unit, differences: (0,_adopted_js__WEBPACK_IMPORTED_MODULE_25__/* .setupDifferences */ .My)(desired, member, setup) };
@@ -10190,314 +10504,34 @@ const planJoinerHost = (desired, observed, { member, replaces, setup, joinFlags 
 	const differences = (0,_differences_differences_js__WEBPACK_IMPORTED_MODULE_14__/* .differencesOf */ .g6)(desired, member, host, { phase: 'starting', unit: unit.firstStart, now });
 	return { member, host, unit, differences };
 };
-const runningRelease = (asked, observed) => {
-	const { release } = asked;
+const runningRelease = (requested, observed) => {
+	const { release } = requested;
 	const version = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)(observed.hosts.map((host) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .servedVersion */ .aw)(host, observed.cluster)));
-	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__/* .hasDowngradeNote */ .a)(observed.hosts)) || version === ''
-		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .releaseOfCluster */ .bY)({ ...asked, release: { ...release, version: '' } }, observed)
+	return (release.version === '' && !(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_35__/* .hasDowngradeMarker */ .x)(observed.hosts)) || version === ''
+		? (0,_unset_inputs_release_and_token_js__WEBPACK_IMPORTED_MODULE_23__/* .releaseOfCluster */ .bY)({ ...requested, release: { ...release, version: '' } }, observed)
 		: { ok: true, release: { ...release, version }, logLine: '' };
 };
-const versionForNewMembers = (asked, observed, { joining }, runs) => {
-	const { release, stopAfter } = asked;
+const versionForNewMembers = (requested, observed, { joining }, runningVersion) => {
+	const { release, stopAfter } = requested;
 	if (joining.length === 0 || release.version === '')
-		return runs;
-	const { minor, isAssumed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__/* .oldestAcceptedMinor */ .U7)(asked, observed);
+		return runningVersion;
+	const { minor, isAssumed } = (0,_release_point_of_no_return_js__WEBPACK_IMPORTED_MODULE_18__/* .oldestAcceptedMinor */ .U7)(requested, observed);
 	const isAccepted = (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(release.version) === minor && !isAssumed && !(0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .isDowngradeEnabled */ .tc)(observed);
 	const patches = joining
 		.filter(({ replaces }) => stopAfter !== undefined && replaces?.listed)
 		.map(({ member }) => (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_34__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_31__/* .hostOf */ .w4)(observed, member)))
-		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runs));
+		.filter((version) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(version) === (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(runningVersion));
 	const isSafe = (to) => (0,_etcd_releases_upgrade_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeUpgrade */ .Md)({
-		from: [runs, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
+		from: [runningVersion, `${(0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .minorOf */ .Hs)(to)}.0`].map((version) => ({ member: '', version })),
 		to,
 		flags: [],
 	}).ok;
-	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)([runs, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
+	return (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_33__/* .lowestVersion */ .fN)([runningVersion, ...[...(0,_findings_js__WEBPACK_IMPORTED_MODULE_30__/* .when */ .z)(isAccepted, release.version), ...patches].filter(isSafe)]);
 };
-const targetForNewMembers = (asked, version, oldHosts, now) => {
-	const [certificates = asked.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(asked, oldHosts, now) ?? [];
-	return { ...asked, certificates, release: { ...asked.release, version } };
+const targetForNewMembers = (requested, version, oldHosts, now) => {
+	const [certificates = requested.certificates] = (0,_steps_waypoints_js__WEBPACK_IMPORTED_MODULE_22__/* .caChangeSteps */ .k)(requested, oldHosts, now) ?? [];
+	return { ...requested, certificates, release: { ...requested.release, version } };
 };
-
-
-/***/ }),
-
-/***/ 93752:
-/***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
-
-/* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   $A: function() { return /* binding */ hostRole; },
-/* harmony export */   A9: function() { return /* binding */ refusalOfBootstrap; },
-/* harmony export */   Mf: function() { return /* binding */ isUnitOfCluster; },
-/* harmony export */   U6: function() { return /* binding */ joiningFlags; },
-/* harmony export */   WC: function() { return /* binding */ describeMembershipChange; },
-/* harmony export */   dJ: function() { return /* binding */ mustRestartFirst; },
-/* harmony export */   n: function() { return /* binding */ removedFirst; },
-/* harmony export */   pA: function() { return /* binding */ membershipChange; }
-/* harmony export */ });
-/* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
-/* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(90672);
-/* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(51286);
-/* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(42445);
-/* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(48992);
-/* harmony import */ var _adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(99422);
-/* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(81199);
-/* harmony import */ var _bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(29733);
-/* harmony import */ var _changes_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(51766);
-/* harmony import */ var _checks_identity_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(61591);
-/* harmony import */ var _checks_links_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(19180);
-/* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
-/* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(77913);
-/* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(48720);
-/* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
-/* harmony import */ var _state_member_list_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98872);
-/* harmony import */ var _state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(65644);
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-const hostRole = (desired, observed, cluster, member) => {
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const listed = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
-	if (host.hasMemberData)
-		return roleOfHostWithData(host, cluster, member, listed);
-	// In the middle of a change to TLS, a lost voter may be listed with another scheme than its successor gets.
-	const row = listed ?? cluster.members.find((one) => !one.isLearner && (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(one, member.peerUrl));
-	const own = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .desiredFor */ .ER)(desired, member);
-	const { kind } = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .evidenceOf */ .X1)(own, observed, member);
-	const empty = kind === 'bare' || kind === 'lost';
-	if (!empty || host.process !== undefined || (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .dormantEvidence */ .HI)(own, observed, member) !== undefined)
-		return 'unclear';
-	// A start that fails before there is a log leaves a database behind, which a full disk may have cut off.
-	const isDamaged = host.damaged !== undefined;
-	const leftover = (host.adopted !== undefined || isDamaged) &&
-		!host.dataDir.empty && { replaces: { id: _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._, listed: false, votes: false } };
-	if (row === undefined)
-		return { member, reason: 'it is not a member yet', ...leftover };
-	if (row.isLearner && row.name === '' && !isDamaged)
-		return { member, reason: UNFINISHED, added: row.id };
-	const was = row.name === '' ? 'was added and has never started' : 'ran there before';
-	return {
-		member,
-		reason: `it holds no data of member ${row.id}, which ${was}`,
-		replaces: replacedMember(row),
-	};
-};
-const isUnitOfCluster = (host, { members }) => {
-	const named = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_2__/* .unitSettings */ .Ys)(host)?.value('initial-cluster') ?? '';
-	const urls = named.split(',').map((pair) => pair.slice(pair.indexOf('=') + 1));
-	return members.some((row) => urls.some((url) => (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .hasPeerAddress */ .l0)(row, url)));
-};
-const UNFINISHED = 'an earlier run added it and did not finish';
-const replacedMember = ({ id, isLearner }) => ({
-	id,
-	listed: true,
-	votes: !isLearner,
-});
-const roleOfHostWithData = (host, cluster, member, row) => {
-	const { dataOf, damaged } = host;
-	// Data of another cluster is never replaced, because somebody may need it.
-	if (dataOf !== undefined && dataOf.clusterId !== cluster.clusterId) {
-		return row === undefined || row.isLearner ? 'unclear' : 'taken';
-	}
-	const owner = cluster.members.find(({ id }) => id === dataOf?.memberId);
-	if (row === undefined && owner?.isLearner === true) {
-		const reason = `it is a learner that is listed at ${owner.peerUrls.join(', ')}, and is added again at ${member.peerUrl}`;
-		return { member, reason, replaces: replacedMember(owner) };
-	}
-	if (row !== undefined && damaged !== undefined) {
-		return { member, reason: `its data is damaged (${damaged})`, replaces: replacedMember(row) };
-	}
-	// A damaged log may not even show which member it belongs to.
-	const unread = damaged !== undefined && isUnitOfCluster(host, cluster) ? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._ : undefined;
-	const removed = dataOf === undefined ? unread : owner ? undefined : dataOf.memberId;
-	if (row?.isLearner === true) {
-		const added = { member, reason: UNFINISHED, added: row.id };
-		return removed === undefined
-			? added
-			: { ...added, replaces: { id: removed, listed: false, votes: false } };
-	}
-	const holds = `it holds the data of member ${removed}, which was removed`;
-	// An entry that never started may belong to a cluster that was bootstrapped again, without this data.
-	const isGone = host.service.activeState !== 'active' && (row === undefined || row.clientUrls.length > 0);
-	if (removed === undefined || !isGone || (0,_checks_identity_js__WEBPACK_IMPORTED_MODULE_6__/* .isAheadOfCluster */ .j2)(host, cluster))
-		return row === undefined ? 'unclear' : 'taken';
-	return row === undefined
-		? { member, reason: holds, replaces: { id: removed, listed: false, votes: false } }
-		: { member, reason: `${holds}, and none of member ${row.id}`, replaces: replacedMember(row) };
-};
-const removedFirst = ({ joining, leaving, }) => [
-	...joining.flatMap(({ member, replaces }) => (replaces?.listed ? [{ member, ...replaces }] : [])),
-	...leaving.filter(({ listed, up }) => listed && !up),
-];
-const membershipChange = (desired, observed) => {
-	const { cluster, hosts } = observed;
-	const unfinished = hosts.some(({ bootstrapMarker }) => bootstrapMarker !== undefined);
-	if (cluster === undefined || cluster.elsewhere !== undefined || unfinished)
-		return undefined;
-	const roles = desired.members.map((member) => hostRole(desired, observed, cluster, member));
-	if (roles.includes('unclear'))
-		return undefined;
-	const newMembers = roles.filter((role) => typeof role === 'object');
-	// etcd has one learner at a time.
-	const joining = [...newMembers.filter(({ added }) => added), ...newMembers.filter(({ added }) => !added)];
-	const known = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .stayingAndLeavingMembers */ .KB)(desired).map(({ peerUrl }) => (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, peerUrl)?.id);
-	const replaced = newMembers.flatMap(({ replaces }) => replaces?.id ?? []);
-	const surplus = cluster.members.filter(({ id }) => !known.includes(id) && !replaced.includes(id));
-	const going = [
-		...(desired.leaving ?? []).flatMap((member) => removalByLeave(observed, cluster, member)),
-		...(desired.prune === true ? surplus.map((row) => removalByPrune(observed, row)) : []),
-	];
-	if (joining.length + going.length === 0)
-		return undefined;
-	return {
-		staying: desired.members.filter((_, index) => roles[index] === 'taken'),
-		joining,
-		leaving: going,
-		findings: [
-			...(desired.prune === true ? [] : surplus.map((row) => (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .surplusFinding */ .mP)(desired, observed, row))),
-			...(desired.leaving ?? []).flatMap((member) => wrongHostFindings(observed, cluster, member)),
-		],
-	};
-};
-const wrongHostFindings = (observed, cluster, member) => {
-	const { dataOf } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
-	if (row === undefined || dataOf === undefined || dataOf.memberId === row.id)
-		return [];
-	const owner = cluster.members.find(({ id }) => id === dataOf.memberId);
-	const isOurs = dataOf.clusterId === cluster.clusterId;
-	if (isOurs && owner === undefined)
-		return [];
-	return [
-		{
-			kind: 'leaving-host-has-other-data',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
-			problem: `is marked to leave, but its host holds the data of ${isOurs ? `${owner?.name} (${dataOf.memberId})` : (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .clusterNamed */ .Q)(dataOf.clusterId)}`,
-			next: 'check its line in hosts, especially ssh=',
-		},
-	];
-};
-const removalByLeave = (observed, cluster, member) => {
-	const row = (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_10__/* .listedAt */ .PL)(cluster, member.peerUrl);
-	if (row !== undefined) {
-		return [{ ...listedState(observed, row), member, reason: 'its line in hosts says leave', reached: true }];
-	}
-	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member);
-	const { hasMemberData, dataOf, service } = host;
-	const isOurs = dataOf ? dataOf.clusterId === cluster.clusterId : isUnitOfCluster(host, cluster);
-	if (!isOurs || !(hasMemberData || service.unitFileState === 'enabled'))
-		return [];
-	const reason = `it was already removed from the member list, but its service ${hasMemberData ? 'and data are' : 'is'} still there`;
-	const id = dataOf?.memberId ?? _changes_js__WEBPACK_IMPORTED_MODULE_15__/* .UNKNOWN_MEMBER_ID */ ._;
-	return [{ member, reason, id, listed: false, votes: false, up: false, reached: true }];
-};
-const removalByPrune = (observed, row) => ({
-	...listedState(observed, row),
-	member: (0,_state_moved_members_js__WEBPACK_IMPORTED_MODULE_11__/* .memberOfRow */ .I6)(row),
-	reason: 'it is not listed in hosts, and prune is true',
-	reached: false,
-});
-const listedState = (observed, row) => ({
-	id: row.id,
-	listed: true,
-	votes: !row.isLearner,
-	up: (0,_checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__/* .isUp */ .ie)(observed, row),
-});
-const refusalOfBootstrap = (desired, observed) => {
-	const findings = [...leavingHostFindings(desired, observed), ...(0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(desired.prune === true, PRUNE)];
-	return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_4__/* .blockedIfAny */ .mV)('the inputs remove members, but no cluster answers; no new cluster is bootstrapped in its place', findings);
-};
-const PRUNE = {
-	kind: 'prune-without-cluster',
-	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutInput */ .qj)('prune'),
-	problem: 'removes members of an existing cluster, but there is none on these hosts',
-	next: 'check hosts: at least one must be a member of that cluster; leave prune out to bootstrap a new cluster',
-};
-const leavingHostFindings = (desired, observed) => (desired.leaving ?? []).flatMap((member) => {
-	const seen = (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .evidenceOf */ .X1)(desired, observed, member);
-	const left = seen.kind === 'bare' ? (0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_5__/* .dormantEvidence */ .HI)(desired, observed, member) : seen;
-	if (left === undefined || left.kind === 'marked')
-		return [];
-	return [
-		{
-			kind: 'leave-without-cluster',
-			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_9__/* .aboutMembers */ .zp)(member.name),
-			problem: `is marked to leave, and ${left.clause}`,
-			next: `start etcd there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl start ${(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_14__/* .layoutOf */ .aH)(desired, member).serviceName}`}), because new members get their data from it; if you do not need its data, leave it out of hosts`,
-		},
-	];
-});
-const describeMembershipChange = (listed, change) => {
-	const { joining, leaving } = change;
-	const last = leaving.filter(({ listed, up }) => listed && up);
-	const steps = [
-		...removedFirst(change).map(voterChangeOnRemoval),
-		...joining.map(() => 1),
-		...last.map(voterChangeOnRemoval),
-	];
-	const voters = steps.reduce((counts, step) => [...counts, counts.at(-1) + step], [(0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .countVoters */ .Tu)(listed)]);
-	const fewest = Math.min(...voters);
-	const [replaced, added] = [
-		joining.filter(({ replaces }) => replaces?.listed),
-		joining.filter(({ replaces }) => !replaces?.listed),
-	];
-	const parts = [
-		...describeAction('replace', replaced),
-		...describeAction('add', added),
-		...describeAction('remove', leaving.filter((entry) => entry.listed)),
-		...describeAction('clean up the host of', leaving.filter((entry) => !entry.listed)),
-	];
-	return {
-		summary: `${parts.join(', ')}${joining.length + leaving.length > 1 ? ', one at a time' : ''}`,
-		quorum: {
-			voters: fewest,
-			quorum: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .quorumOf */ .NI)(fewest),
-			tolerance: (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_13__/* .faultTolerance */ .c8)(fewest),
-			note: `${withoutRepeats(voters).join(' -> ')} ${voters.at(-1) === 1 ? 'voter' : 'voters'}, one change at a time; a new member votes once it has caught up`,
-		},
-	};
-};
-const voterChangeOnRemoval = ({ votes }) => (votes ? -1 : 0);
-const describeAction = (verb, members) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_17__/* .when */ .z)(members.length > 0, `${verb} ${members.length > 3 ? (0,_text_js__WEBPACK_IMPORTED_MODULE_18__/* .count */ .U9)(members.length, 'member') : members.map(({ member }) => member.name).join(' and ')}`);
-const withoutRepeats = (numbers) => numbers.filter((number, index) => number !== numbers[index - 1]);
-const mustRestartFirst = (current, observed, change, moving) => {
-	const among = (members) => current.members.filter(({ name }) => members.some((member) => member.name === name));
-	const staying = among(change.staying);
-	const waits = (member) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, member).service.activeState !== 'active' ||
-		(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .linksMendedBy */ .cQ)(current, observed, member) !== undefined ||
-		moving.some((entry) => entry.member.name === member.name);
-	if (among(change.joining.map(({ member }) => member)).length > 0)
-		return false;
-	return staying.some(waits) || (0,_adopted_lone_member_js__WEBPACK_IMPORTED_MODULE_3__/* .isClosedToPeers */ .T)(staying, observed);
-};
-const joiningFlags = (present, joining) => joining.map((_, turn) => {
-	const members = [
-		...present.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)),
-		...joining.slice(0, turn + 1).map(({ member: { name, peerUrl } }) => `${name}=${peerUrl}`),
-	];
-	return [
-		{ name: 'initial-cluster', value: members.join(',') },
-		{ name: 'initial-cluster-state', value: 'existing' },
-	];
-});
 
 
 /***/ }),
@@ -10520,8 +10554,8 @@ var advised_command = __webpack_require__(81367);
 var addresses = __webpack_require__(52718);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/etcd/settings/tls.ts
@@ -10571,7 +10605,7 @@ const currentServiceName = ({ layout }, { hosts }) => {
 		.map(({ adopted }) => (adopted?.layout ?? layout).serviceName);
 	return new Set(names).size === 1 ? names[0] : undefined;
 };
-const layoutLastRemedy = (desired, observed) => {
+const adviseLayoutLast = (desired, observed) => {
 	const name = (0,cluster_desired/* isGiven */.qR)(desired, 'service-name') ? currentServiceName(desired, observed) : undefined;
 	const inputs = name
 		? `with service-name: ${name} and without layout, bin-dir, ca-dir and service-user`
@@ -10585,15 +10619,15 @@ const layoutLastRemedy = (desired, observed) => {
 	};
 };
 const FINISH_FIRST = 'some members have the new service-name already: first finish that';
-const layoutRemedies = (desired, observed) => {
+const adviseSeparateRuns = (desired, observed) => {
 	const { statuses = [] } = observed.cluster ?? {};
 	const serving = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => statuses.some(({ member }) => member === name));
 	const isRenamed = (member) => [undefined, desired.layout.serviceName].includes((0,hosts/* hostOf */.w4)(observed, member).adopted?.layout.serviceName);
 	if (serving.every(isRenamed) || !serving.some(isRenamed)) {
-		const areTheirs = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
+		const isAdoptedCluster = observed.hosts.some((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
 		const next = 'first deploy with the earlier ones, then change them in another run';
-		const layoutLast = layoutLastRemedy(desired, observed);
-		return { members: layoutLast, urls: areTheirs ? { next, advice: plan/* OLD_URLS_FIRST */.e0 } : layoutLast };
+		const layoutLast = adviseLayoutLast(desired, observed);
+		return { members: layoutLast, urls: isAdoptedCluster ? { next, advice: plan/* OLD_URLS_FIRST */.e0 } : layoutLast };
 	}
 	return {
 		members: {
@@ -10631,10 +10665,10 @@ const layoutRemedies = (desired, observed) => {
 const clusterObstacles = (desired, observed) => {
 	const { members } = desired;
 	const { members: listed = [], statuses = [] } = observed.cluster ?? {};
-	const remedies = layoutRemedies(desired, observed);
-	const layoutLast = layoutLastRemedy(desired, observed);
+	const fixes = adviseSeparateRuns(desired, observed);
+	const layoutLast = adviseLayoutLast(desired, observed);
 	const hasLearner = listed.some(({ isLearner }) => isLearner);
-	const whole = [
+	const clusterFindings = [
 		...(0,findings/* when */.z)((0,outdated_list/* membersWithOutdatedList */.Y)(observed).length > 0, {
 			kind: 'layout-with-old-members',
 			problem: 'its members do not agree on the member list',
@@ -10643,7 +10677,7 @@ const clusterObstacles = (desired, observed) => {
 		...(0,findings/* when */.z)(listed.length > members.length, {
 			kind: 'layout-with-members',
 			problem: 'it has members that are not in hosts, or are marked to leave',
-			...remedies.members,
+			...fixes.members,
 		}),
 		...(0,findings/* when */.z)(hasLearner, {
 			kind: 'layout-with-learner',
@@ -10656,9 +10690,9 @@ const clusterObstacles = (desired, observed) => {
 			...layoutLast,
 		}),
 	];
-	const findingsAbout = (some) => [
-		...some.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), membershipObstacles(desired, member, observed, remedies))),
-		...(0,findings/* withSubject */.t)(plan/* ABOUT_CLUSTER */.Dw, whole),
+	const findingsAbout = (subset) => [
+		...subset.flatMap((member) => (0,findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member.name), membershipObstacles(desired, member, observed, fixes))),
+		...(0,findings/* withSubject */.t)(plan/* ABOUT_CLUSTER */.Dw, clusterFindings),
 	];
 	// Once the other obstacles are gone, `tls` gives these members their requested URLs before the layout.
 	const others = findingsAbout(members.filter((member) => !lacksOnlyTls(desired, observed, member)));
@@ -10671,12 +10705,12 @@ const lacksOnlyTls = ({ tls }, { cluster }, { name, peerUrl, clientUrl }) => tls
 		row.clientUrls.some((url) => (0,cluster_member/* withScheme */.GV)(url, 'https') === clientUrl) &&
 		!((0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl) && row.clientUrls.includes(clientUrl)));
 const lacksCaFile = ({ adopted: { layout } }) => [layout.adopted?.files.ca.path, layout.adopted?.files.peerCa.path].includes('');
-const membershipObstacles = (desired, member, observed, remedies) => {
+const membershipObstacles = (desired, member, observed, fixes) => {
 	const { cluster } = observed;
 	const row = cluster && (0,member_list/* listedAt */.PL)(cluster, member.peerUrl);
 	if (!cluster?.statuses?.some((status) => status.member === member.name)) {
-		const remedy = row ? layoutLastRemedy(desired, observed) : remedies.members;
-		return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...remedy }];
+		const fix = row ? adviseLayoutLast(desired, observed) : fixes.members;
+		return [{ kind: 'layout-while-down', problem: 'does not serve as a member of the cluster', ...fix }];
 	}
 	const { peerUrls = [], clientUrls = [] } = cluster.members.find(({ name }) => name === member.name) ?? {};
 	const isPlain = [peerUrls, clientUrls].some((urls) => urls.length > 0 && urls.every(cluster_member/* isPlainUrl */.Aj));
@@ -10705,11 +10739,11 @@ const membershipObstacles = (desired, member, observed, remedies) => {
 	return (0,findings/* when */.z)(row?.clientUrls.includes(member.clientUrl) !== true || row.name !== member.name, {
 		kind: 'layout-with-urls',
 		problem: `is not in the member list with this name, ${member.peerUrl} and ${member.clientUrl}`,
-		...remedies.urls,
-		next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${remedies.urls.next}`,
+		...fixes.urls,
+		next: `this action's layout needs TLS, and in hosts the address that the member has for clients; to change an address or a port, ${fixes.urls.next}`,
 	});
 };
-const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,places/* tlsFilePaths */.kT)(layout)).every(([role, path]) => files[role]?.path === path);
+const keepsTlsFiles = ({ layout }, { files }) => Object.entries((0,paths/* tlsFilePaths */.kT)(layout)).every(([role, path]) => files[role]?.path === path);
 const hasOtherCa = ({ certificates }, { files }) => files.ca !== undefined && !(0,trust/* sameCaBundle */.L6)(files.ca.text, certificates.caPem);
 const memberObstacles = (target, observed, host, destination) => [
 	...trustObstacles(target, observed, host, destination),
@@ -10731,7 +10765,7 @@ const memberObstacles = (target, observed, host, destination) => [
 		next: 'give that process another port: etcd serves its metrics on this one',
 	})),
 ];
-const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(etcdUser !== undefined && (0,authentication/* ignoresCertificateNames */.py)(host) && !(0,tls/* namesUsersByCertificate */.DY)(etcd.args), {
+const gatewayObstacles = ({ etcdUser, etcd }, host) => (0,findings/* when */.z)(etcdUser !== undefined && (0,authentication/* ignoresCertificateNames */.py)(host) && !(0,tls/* hasClientCertAuth */.W_)(etcd.args), {
 	kind: 'layout-locks-clients-out',
 	problem: 'runs without --client-cert-auth, and with it etcd would reject clients of the JSON gateway, such as Patroni and APISIX, whose certificate has a name (CN)',
 	next: 'leave layout out; or first give these clients certificates without a CN (login=password in client-certificates), and add --client-cert-auth=true to etcd-args',
@@ -10748,7 +10782,7 @@ const dependentObstacles = ({ layout }, { adopted, service }) => {
 const trustObstacles = (target, observed, host, destination) => {
 	const { layout, certificates } = target;
 	const { caDir } = host.adopted.layout;
-	const { serverCertificate, serverKey } = (0,places/* tlsFilePaths */.kT)(layout);
+	const { serverCertificate, serverKey } = (0,paths/* tlsFilePaths */.kT)(layout);
 	const overwrites = Object.values(host.files).some((file) => file?.path === serverCertificate || file?.path === serverKey);
 	const trusted = [host.files.ca?.text ?? '', host.adopted.peerCaPem];
 	const trustsCaCert = trusted.every((pem) => (0,trust/* sameCaBundle */.L6)(pem, certificates.caPem));
@@ -10758,7 +10792,7 @@ const trustObstacles = (target, observed, host, destination) => {
 			kind: 'layout-with-other-ca',
 			problem: 'does not trust exactly the CAs in ca-cert, for both clients and peers',
 			...(isOurs
-				? layoutLastRemedy(target, observed)
+				? adviseLayoutLast(target, observed)
 				: {
 					next: 'set ca-cert to the CA file of the members, and rotate the CA in another run; separate CAs for clients and peers need the present layout',
 					...((0,adopted/* fitsOwnLayout */.N)(host) && { advice: { asBefore: ['ca-cert', 'ca-key'], isFirst: true } }),
@@ -10776,20 +10810,20 @@ const trustObstacles = (target, observed, host, destination) => {
 		}),
 	];
 };
-const dataObstacles = ({ layout }, { adopted: { layout: now }, exposed = [] }) => {
+const dataObstacles = ({ layout }, { adopted: { layout: current }, exposed = [] }) => {
 	// A WAL in a directory below `wal-dir` changes owner together with `wal-dir`, which belongs to etcd.
-	const open = exposed.find(({ of }) => of === 'data' || (of === 'wal' && now.walDir === layout.walDir));
+	const unsafePath = exposed.find(({ of }) => of === 'data' || (of === 'wal' && current.walDir === layout.walDir));
 	return [
-		...(0,findings/* when */.z)(now.dataDir !== layout.dataDir || now.walDir !== (0,places/* walFolder */.F9)(layout), {
+		...(0,findings/* when */.z)(current.dataDir !== layout.dataDir || current.walDir !== (0,paths/* walDirFlag */.iE)(layout), {
 			kind: 'layout-with-directories',
-			problem: `keeps its data or log in another directory than the other members (${[now.dataDir, now.walDir].join(' ').trim()})`,
+			problem: `keeps its data or log in another directory than the other members (${[current.dataDir, current.walDir].join(' ').trim()})`,
 			next: "this action's layout has the same directories on all hosts: move them first, or keep the present layout",
 		}),
-		...(0,findings/* when */.z)(open !== undefined && now.serviceUser !== layout.serviceUser, {
+		...(0,findings/* when */.z)(unsafePath !== undefined && current.serviceUser !== layout.serviceUser, {
 			kind: 'data-owner-unsafe',
-			problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${open?.path}`,
-			next: `set service-user to ${now.serviceUser}, and to change it, first move the data below directories of root`,
-			advice: { set: { 'service-user': now.serviceUser } },
+			problem: `its data cannot be given to ${layout.serviceUser} safely, because users other than root can write to ${unsafePath?.path}`,
+			next: `set service-user to ${current.serviceUser}, and to change it, first move the data below directories of root`,
+			advice: { set: { 'service-user': current.serviceUser } },
 		}),
 	];
 };
@@ -10861,7 +10895,7 @@ const listenerObstacles = (host) => (0,foreign_start/* foreignSettings */.UA)((0
 /* unused harmony export neighboursOn */
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(25813);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(59164);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(75341);
@@ -10890,8 +10924,8 @@ const asNeighbour = (start, unit, isOurs) => {
 			clientPorts: settings.ports('listen-client-urls'),
 			peerPorts: settings.ports('listen-peer-urls'),
 			metricsPorts: settings.ports('listen-metrics-urls'),
-			binDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(start.argv[0] ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseExecStart */ .z2)(start.unitText ?? '')?.[0] ?? ''),
-			caDir: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(settings.path('cert-file')),
+			binDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(start.argv[0] ?? (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_3__/* .parseExecStart */ .z2)(start.unitText ?? '')?.[0] ?? ''),
+			caDir: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(settings.path('cert-file')),
 			dataDir: settings.path('data-dir'),
 		},
 	];
@@ -10923,7 +10957,7 @@ const otherServiceMeant = (asked, hosts) => {
 	const existing = among(etcdsOn);
 	const mayBeDestroyed = existing.length === 0 && !isInUse && asked.operation === 'restore';
 	const all = mayBeDestroyed ? among(destroyedEtcdsOn) : existing;
-	const usual = all.filter(({ peerPorts }) => peerPorts.includes(_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .USUAL_PEER_PORT */ .uQ));
+	const usual = all.filter(({ peerPorts }) => peerPorts.includes(_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .DEFAULT_PEER_PORT */ .ll));
 	const meant = usual.length > 0 ? usual : all;
 	const [service, ...others] = new Set(meant.map((etcd) => etcd.service));
 	const isOther = others.length === 0 && (!mayBeDestroyed || service !== asked.layout.serviceName);
@@ -10973,7 +11007,7 @@ const freePlaces = (defaults, hosts, yieldsAll) => {
 	const above = taken.map((_, index) => Math.min(etcd.peerPort, 65_000) + 1 + index);
 	const name = layout.serviceName;
 	return {
-		binDir: place('binDir', `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
+		binDir: place('binDir', `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .adoptedBinDir */ .e6)(name)}/bin`),
 		caDir: place('caDir', separateCaDir(name)),
 		dataDir: place('dataDir', `/var/lib/${/^etcd-(?!deploy$)/.test(name) ? name : `etcd-${name}`}`),
 		metricsPort: neighbours.length === 0
@@ -11004,7 +11038,7 @@ const sharedPlaceFindings = (desired, host, whose) => neighboursOn(desired, host
 /* harmony export */   Q: function() { return /* binding */ otherServiceFindings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(59164);
 /* harmony import */ var _state_current_member_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(68763);
 /* harmony import */ var _other_etcds_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(70640);
@@ -11021,10 +11055,10 @@ const hasRequestedPorts = ({ etcd }, host) => {
 const otherServiceFindings = (desired, member, host) => {
 	const { layout } = desired;
 	const settled = hasRequestedPorts(desired, host);
-	const hasData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .findPlaces */ .Ch)(other)?.dataDir === layout.dataDir;
+	const hasData = (other) => (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_1__/* .locationsOf */ .Ue)(other)?.dataDir === layout.dataDir;
 	// A path inside a container is not that of the host.
 	const foreignEtcd = host.foreignEtcd.filter((other) => !settled || (!other.container && hasData(other)));
-	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!settled || (other.enabled && hasData(other))));
+	const dormantEtcd = (host.dormantEtcd ?? []).filter((other) => other.name !== (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout) && (!settled || (other.enabled && hasData(other))));
 	return [
 		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .runningOtherEtcds */ .T1)(desired, member, { ...host, foreignEtcd }),
 		...(0,_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .dormantOthers */ .n$)(desired, member, { ...host, dormantEtcd, foundData: [] }),
@@ -11032,7 +11066,7 @@ const otherServiceFindings = (desired, member, host) => {
 		.filter(_other_etcds_js__WEBPACK_IMPORTED_MODULE_3__/* .conflictsWithMember */ ._r)
 		.map(({ clause }) => ({
 		kind: 'other-etcd',
-		problem: `${clause}, whose directory or ports ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} would take`,
+		problem: `${clause}, whose directory or ports ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitName */ .Cq)(layout)} would take`,
 		next: settled
 			? 'find out which of the two is meant to run there, and disable the other'
 			: 'if that is the cluster you mean, set service-name to the name of its service; for a cluster beside it, set a data-dir, client-port and peer-port of its own',
@@ -11065,27 +11099,27 @@ const otherServiceFindings = (desired, member, host) => {
 
 const DOCS = 'docs/lost-quorum.md';
 const recoveryOptions = (desired, observed) => {
-	const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .findSurvivors */ .jD)(desired, observed);
-	if (standing === undefined || (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayRegainQuorum */ .dE)(standing))
+	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .findSurvivors */ .jD)(desired, observed);
+	if (survivors === undefined || (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .mayRegainQuorum */ .dE)(survivors))
 		return [];
-	const { holders, missing, unstarted } = standing;
-	const [best, ...others] = holders;
-	const ahead = best &&
-		(0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__/* .databaseAheadFinding */ ._)(desired, { survivor: best, holders, gone: unlistedMembers(standing, observed) });
-	const second = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`;
+	const { holders, missing, unstarted } = survivors;
+	const [newest, ...others] = holders;
+	const ahead = newest &&
+		(0,_state_database_ahead_js__WEBPACK_IMPORTED_MODULE_3__/* .databaseAheadFinding */ ._)(desired, { survivor: newest, holders, gone: unlistedMembers(survivors, observed) });
+	const secondOption = `second option, if ${missing.length === 0 ? `${unstarted.join(' and ')} cannot be started` : 'the missing members are permanently lost'}`;
 	return [
-		losslessOption(standing),
+		losslessOption(survivors),
 		...(ahead
-			? [{ ...ahead, kind: 'option-restore-database', next: `${second}: ${ahead.next}` }]
+			? [{ ...ahead, kind: 'option-restore-database', next: `${secondOption}: ${ahead.next}` }]
 			: []),
-		...(best === undefined || ahead
+		...(newest === undefined || ahead
 			? []
 			: [
 				{
 					kind: 'option-force-new-cluster',
-					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(best.member),
-					problem: `holds the most recent data (${describeExtent(best)})${others.map((entry) => describeComparison(entry, best)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
-					next: `${second}: ${howToRebuild(best.member, standing, observed)}`,
+					about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_2__/* .aboutMembers */ .zp)(newest.member),
+					problem: `holds the most recent data (${describeExtent(newest)})${others.map((entry) => describeComparison(entry, newest)).join('')}; a cluster rebuilt from it keeps all of that, and ${describeLostWrites(missing)}`,
+					next: `${secondOption}: ${howToRebuild(newest.member, survivors, observed)}`,
 				},
 			]),
 		{
@@ -11128,15 +11162,15 @@ const describeExtent = ({ last, revision }) => [
 		: `log up to term ${last.term}, index ${last.index}`,
 	...(revision === undefined ? [] : [`revision ${revision}`]),
 ].join('; ');
-const describeComparison = (entry, best) => `, ${(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .hasNewerLog */ .yf)(best, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`;
-const howToRebuild = (member, standing, observed) => {
-	const { clusterId } = standing;
+const describeComparison = (entry, newest) => `, ${(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .hasNewerLog */ .yf)(newest, entry) ? 'ahead of' : 'level with'} ${entry.member} (${describeExtent(entry)})`;
+const howToRebuild = (member, survivors, observed) => {
+	const { clusterId } = survivors;
 	const survivor = observed.hosts.find((host) => host.member === member);
 	const config = survivor && (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_0__/* .unitSettings */ .Ys)(survivor)?.configFile;
 	const why = config ? `etcd reads only ${config.path}` : survivor && (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_4__/* .whyNotForceable */ .ZA)(survivor);
 	if (why !== undefined)
 		return `rebuild it by hand, because ${why}; see docs/existing-clusters.md#rebuild-from-one-member`;
-	const gone = unlistedMembers(standing, observed);
+	const gone = unlistedMembers(survivors, observed);
 	const inputs = gone.length === 0
 		? `force-new-cluster: ${member} and confirm: ${clusterId}`
 		: `force-new-cluster: ${member}, confirm: ${clusterId} and gone-members: ${gone.join(', ')}, and leave those members out of hosts`;
@@ -11146,11 +11180,11 @@ const howToRebuild = (member, standing, observed) => {
 
 /***/ }),
 
-/***/ 84422:
+/***/ 68107:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   Q: function() { return /* binding */ planStartElsewhere; },
+/* harmony export */   B: function() { return /* binding */ planStartAtNewAddress; },
 /* harmony export */   j: function() { return /* binding */ stoppedMembersToMove; }
 /* harmony export */ });
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
@@ -11178,17 +11212,17 @@ const howToRebuild = (member, standing, observed) => {
 
 
 const stoppedMembersToMove = (desired, observed) => {
-	const standing = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(desired, observed) : undefined;
-	if (standing === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDataForQuorum */ .dd)(standing))
+	const survivors = observed.cluster === undefined ? (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(desired, observed) : undefined;
+	if (survivors === undefined || !(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .hasDataForQuorum */ .dd)(survivors))
 		return [];
 	// A member that must not start at its old address must not start at a new one either.
-	if ((0,_stopped_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .pP)(standing, observed).length > 0)
+	if ((0,_stopped_js__WEBPACK_IMPORTED_MODULE_8__/* .unsafeStartFindings */ .pP)(survivors, observed).length > 0)
 		return [];
 	if (desired.etcd.clusterState === 'new')
 		return [];
-	const { holders, quorum } = standing;
-	const runs = holders.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, { name: entry.member }).process !== undefined);
-	if (runs.length + 1 < quorum)
+	const { holders, quorum } = survivors;
+	const running = holders.filter((entry) => (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, { name: entry.member }).process !== undefined);
+	if (running.length + 1 < quorum)
 		return [];
 	return desired.members.flatMap((member) => {
 		const offlineData = holders.find((entry) => entry.member === member.name);
@@ -11203,15 +11237,15 @@ const stoppedMembersToMove = (desired, observed) => {
 	});
 };
 const UNLISTED = { peerUrls: [], clientUrls: [], isLearner: false };
-const planStartElsewhere = (asked, observed, now) => {
-	const [first] = stoppedMembersToMove(asked, observed);
+const planStartAtNewAddress = (requested, observed, now) => {
+	const [first] = stoppedMembersToMove(requested, observed);
 	if (first === undefined)
 		return undefined;
 	const { member } = first;
 	const version = (0,_state_versions_js__WEBPACK_IMPORTED_MODULE_10__/* .installedVersion */ .nU)((0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member));
 	if (version === '')
 		return undefined;
-	const desired = { ...asked, release: { ...asked.release, version } };
+	const desired = { ...requested, release: { ...requested.release, version } };
 	const trust = (0,_certificates_trust_js__WEBPACK_IMPORTED_MODULE_2__/* .judgeTrust */ .g)(desired, observed.hosts, now);
 	const change = (0,_change_member_js__WEBPACK_IMPORTED_MODULE_3__/* .memberChange */ .f)(desired, observed, member, { trust, now, moved: [first] });
 	if (change.findings.length + trust.findings.length > 0)
@@ -11219,7 +11253,7 @@ const planStartElsewhere = (asked, observed, now) => {
 	const { findings, notes } = (0,_change_quorum_js__WEBPACK_IMPORTED_MODULE_4__/* .judgeReadiness */ .qs)(desired, observed, [change], { snapshotOn: undefined, rolls: 1 });
 	if (findings.length > 0)
 		return (0,_blocked_js__WEBPACK_IMPORTED_MODULE_1__/* .blocked */ .Z5)(`${member.name} cannot be started at its new address now`, { findings });
-	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(asked, observed);
+	const { clusterId } = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_7__/* .findSurvivors */ .jD)(requested, observed);
 	return {
 		kind: 'ready',
 		stages: (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_6__/* .stagesFor */ .vP)({ ..._stages_planned_work_js__WEBPACK_IMPORTED_MODULE_5__/* .NO_WORK */ .I, desired, observed, changes: [change], skipsVerdict: true }),
@@ -11247,7 +11281,7 @@ const planStartElsewhere = (asked, observed, now) => {
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_20__ = __webpack_require__(16918);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_18__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _text_js__WEBPACK_IMPORTED_MODULE_22__ = __webpack_require__(48992);
 /* harmony import */ var _blocked_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(81199);
 /* harmony import */ var _checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(86439);
@@ -11258,7 +11292,7 @@ const planStartElsewhere = (asked, observed, now) => {
 /* harmony import */ var _checks_surplus_members_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(76481);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_19__ = __webpack_require__(77913);
 /* harmony import */ var _members_adopted_js__WEBPACK_IMPORTED_MODULE_9__ = __webpack_require__(47712);
-/* harmony import */ var _members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93752);
+/* harmony import */ var _members_membership_change_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(93956);
 /* harmony import */ var _other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(70640);
 /* harmony import */ var _other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(81771);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(48720);
@@ -11291,10 +11325,10 @@ const planStartElsewhere = (asked, observed, now) => {
 
 
 
-const unsafeStartFindings = (standing, { offlineData = [] }) => {
-	const { others, answering, clusterId } = standing;
-	const rivals = membersOfRivalQuorum(standing, offlineData);
-	const unknown = membersUnknownToOthers(standing);
+const unsafeStartFindings = (survivors, { offlineData = [] }) => {
+	const { others, answering, clusterId } = survivors;
+	const rivals = membersOfRivalQuorum(survivors, offlineData);
+	const unknown = membersUnknownToOthers(survivors);
 	return [
 		...others.map(({ member, of }) => ({
 			kind: 'data-of-other-cluster',
@@ -11317,7 +11351,7 @@ const unsafeStartFindings = (standing, { offlineData = [] }) => {
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(rivals.length > 0, {
 			kind: 'split-cluster',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_13__/* .aboutMembers */ .zp)(...rivals),
-			problem: `could serve without ${standing.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
+			problem: `could serve without ${survivors.holders.map(({ member }) => member).join(', ')}, whose newer data does not list them as members: the cluster was split, and there are two versions of the data`,
 			next: 'decide which version to keep, move the other data elsewhere on its hosts, and run again',
 		}),
 	];
@@ -11329,30 +11363,30 @@ const membersUnknownToOthers = ({ holders }) => holders
 	const { memberId } = own.of;
 	// A member publishes its client URLs once it is up. A peer that was down may have missed that, so the
 	// peers are counted.
-	const records = (by, isUp) => by.members.some(({ id }) => id === memberId) && recordsStartOf(by, memberId) === isUp;
-	const count = (isUp) => holders.filter((entry) => records(entry, isUp)).length;
+	const recordsAs = (data, isUp) => data.members.some(({ id }) => id === memberId) && recordsStartOf(data, memberId) === isUp;
+	const count = (isUp) => holders.filter((entry) => recordsAs(entry, isUp)).length;
 	// Members that bootstrapped it again know each other.
-	const others = holders.filter((entry) => records(entry, false));
-	const areTogether = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)));
-	return records(own, true) && areTogether && count(false) >= count(true);
+	const others = holders.filter((entry) => recordsAs(entry, false));
+	const knowEachOther = others.every((one) => others.every(({ of }) => recordsStartOf(one, of.memberId)));
+	return recordsAs(own, true) && knowEachOther && count(false) >= count(true);
 })
 	.map(({ member }) => member);
 const membersOfRivalQuorum = ({ holders, clusterId }, offlineData) => {
-	const left = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry));
-	const known = ({ members }) => members
+	const unlisted = offlineData.filter((entry) => entry.of.clusterId === clusterId && !holders.includes(entry));
+	const voterIds = ({ members }) => members
 		.flatMap(({ id, isLearner }) => (isLearner ? [] : [id]))
 		.sort()
 		.join();
-	return left
+	return unlisted
 		.filter((entry) => {
-		const voters = known(entry).split(',');
-		const same = left.filter((other) => known(other) === known(entry) && voters.includes(other.of.memberId));
+		const voters = voterIds(entry).split(',');
+		const same = unlisted.filter((other) => voterIds(other) === voterIds(entry) && voters.includes(other.of.memberId));
 		return voters.includes(entry.of.memberId) && same.length >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_20__/* .quorumOf */ .NI)(voters.length);
 	})
 		.map(({ member }) => member);
 };
-const startFindings = (asked, observed, member, host) => {
-	const desired = withPresentLayout(asked, host);
+const startFindings = (requested, observed, member, host) => {
+	const desired = withPresentLayout(requested, host);
 	// Without a unit, the data that was found may be that of another service.
 	const taken = host.service.loadState === 'not-found' ? (0,_other_etcds_other_services_js__WEBPACK_IMPORTED_MODULE_12__/* .otherServiceFindings */ .Q)(desired, member, host) : [];
 	const missing = taken.length > 0 ? taken : missingUnitOrBinaryFindings(desired, host);
@@ -11380,20 +11414,20 @@ const unlistedVoterFindings = (desired, observed, { holders }) => desired.prune 
 const missingUnitOrBinaryFindings = ({ layout }, { service, binaries }) => [
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(service.loadState === 'not-found', {
 		kind: 'unit-missing',
-		problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)}, so nothing there can start its member`,
+		problem: `has no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)}, so nothing there can start its member`,
 		next: `restore that unit from a backup, or copy it from another member and change name and addresses; then run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl daemon-reload`}`,
 	}),
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_19__/* .when */ .z)(binaries.etcd === undefined, {
 		kind: 'binary-missing',
-		problem: `has no ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd')}`,
+		problem: `has no ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd')}`,
 		next: 'install the release that its member last ran',
 	}),
 ];
 const planStart = (desired, observed, now) => {
-	const judged = decideStart(desired, observed, now);
-	if (judged?.kind !== 'start')
-		return judged?.plan;
-	const { clusterId, members, reason } = judged;
+	const decision = decideStart(desired, observed, now);
+	if (decision?.kind !== 'start')
+		return decision?.plan;
+	const { clusterId, members, reason } = decision;
 	const stopped = members.map(({ name }) => ({ member: name, reason }));
 	const warnings = (0,_checks_alarms_js__WEBPACK_IMPORTED_MODULE_3__/* .alarmsAfterRepair */ .A)(observed.cluster);
 	return {
@@ -11422,28 +11456,29 @@ const startedByDeploy = (desired, observed, now) => {
 	// A deploy needs every host in hosts.
 	if ((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some(({ name }) => !observed.hosts.some(({ member }) => member === name)))
 		return [];
-	const judged = decideStart(desired, observed, now);
-	if (judged?.kind === 'blocked')
+	const decision = decideStart(desired, observed, now);
+	if (decision?.kind === 'blocked')
 		return [];
-	const rolled = blocksRestarts(desired, observed) ? [] : desired.members;
-	return (judged?.members ?? startableMembers(desired, observed, rolled, now)).map(({ name }) => name);
+	const restarted = blocksRestarts(desired, observed) ? [] : desired.members;
+	return (decision?.members ?? startableMembers(desired, observed, restarted, now)).map(({ name }) => name);
 };
 const decideStart = (desired, observed, now) => {
 	if (desired.etcd.clusterState === 'new' || hasConflictingEtcd(desired, observed))
 		return undefined;
-	const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
-	return standing === undefined
-		? (decideStartBeforeReplacement(desired, observed, now) ?? decideStartWithoutRoll(desired, observed, now))
-		: decideStartWithoutQuorum(desired, observed, standing, now);
+	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
+	return survivors === undefined
+		? (decideStartBeforeReplacement(desired, observed, now) ??
+			decideStartWithoutRestart(desired, observed, now))
+		: decideStartWithoutQuorum(desired, observed, survivors, now);
 };
 const hasConflictingEtcd = (desired, observed) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired).some((member) => (0,_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .runningOtherEtcds */ .T1)(desired, member, (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member)).some(_other_etcds_other_etcds_js__WEBPACK_IMPORTED_MODULE_11__/* .conflictsWithMember */ ._r));
 const hasNoProcess = ({ process }) => process === undefined;
 const quorumShortfall = (desired, observed, now) => {
-	const standing = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
-	if (standing === undefined)
+	const survivors = (0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .findSurvivors */ .jD)(desired, observed);
+	if (survivors === undefined)
 		return undefined;
-	const waiting = usableVoters(desired, observed, standing, now).filter(({ host }) => !hasNoProcess(host));
-	return { quorum: standing.quorum, waiting: waiting.length };
+	const waiting = usableVoters(desired, observed, survivors, now).filter(({ host }) => !hasNoProcess(host));
+	return { quorum: survivors.quorum, waiting: waiting.length };
 };
 const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_21__/* .stayingAndLeavingMembers */ .KB)(desired)
 	.map((member) => ({ member, host: (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_23__/* .hostOf */ .w4)(observed, member) }))
@@ -11455,18 +11490,18 @@ const usableVoters = (desired, observed, { holders }, now) => (0,_cluster_desire
 			offlineData.members.some(({ id }) => id === offlineData.of.memberId));
 	return votes && !(0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, observed.hosts, now);
 });
-const decideStartWithoutQuorum = (desired, observed, standing, now) => {
-	const isAnyStopped = standing.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && hasNoProcess(host)));
-	if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(standing) || !isAnyStopped)
+const decideStartWithoutQuorum = (desired, observed, survivors, now) => {
+	const isAnyStopped = survivors.holders.some(({ member }) => observed.hosts.some((host) => host.member === member && hasNoProcess(host)));
+	if (!(0,_state_survivors_js__WEBPACK_IMPORTED_MODULE_17__/* .hasDataForQuorum */ .dd)(survivors) || !isAnyStopped)
 		return undefined;
-	const { clusterId, quorum } = standing;
+	const { clusterId, quorum } = survivors;
 	const unsafe = [
-		...unsafeStartFindings(standing, observed),
-		...unlistedVoterFindings(desired, observed, standing),
+		...unsafeStartFindings(survivors, observed),
+		...unlistedVoterFindings(desired, observed, survivors),
 	];
 	if (unsafe.length > 0)
 		return { kind: 'blocked', plan: (0,_blocked_js__WEBPACK_IMPORTED_MODULE_2__/* .blocked */ .Z5)(NOT_STARTED, { findings: unsafe }) };
-	const holders = usableVoters(desired, observed, standing, now);
+	const holders = usableVoters(desired, observed, survivors, now);
 	const waiting = holders.filter(({ host }) => !hasNoProcess(host));
 	const stopped = holders
 		.filter(({ host }) => hasNoProcess(host))
@@ -11485,10 +11520,10 @@ const decideStartWithoutQuorum = (desired, observed, standing, now) => {
 const NOT_STARTED = 'the cluster is stopped, and its members cannot be started now';
 const decideStartBeforeReplacement = (desired, observed, now) => {
 	const { cluster, hosts } = observed;
-	const change = cluster && (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed);
+	const change = cluster && (0,_members_membership_change_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed);
 	if (change === undefined || change.findings.length > 0)
 		return undefined;
-	// A member that starts could not connect to these: they get other certificates first.
+	// A starting member could not connect to members whose certificates are rejected. Those are renewed first.
 	if (hosts.some((host) => !hasNoProcess(host) && (0,_checks_links_js__WEBPACK_IMPORTED_MODULE_7__/* .isCutOff */ .o7)(host, hosts, now)))
 		return undefined;
 	const { staying, joining, leaving } = change;
@@ -11501,7 +11536,7 @@ const decideStartBeforeReplacement = (desired, observed, now) => {
 		: undefined;
 };
 const blocksRestarts = (desired, observed) => (0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_5__/* .restartFindings */ .Es)(desired, observed).length > 0;
-const decideStartWithoutRoll = (desired, observed, now) => {
+const decideStartWithoutRestart = (desired, observed, now) => {
 	const { cluster, hosts } = observed;
 	if (cluster === undefined || cluster.elsewhere || hosts.some(({ unconfirmed }) => unconfirmed))
 		return undefined;
@@ -11512,11 +11547,11 @@ const decideStartWithoutRoll = (desired, observed, now) => {
 		return ((isBlocked || (host.adopted && host.service.activeState === 'inactive')) &&
 			isVoter &&
 			hasNoProcess(host) &&
-			(0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .unprovenMemberFindings */ .WJ)(observed, [member]).length === 0);
+			(0,_members_adopted_js__WEBPACK_IMPORTED_MODULE_9__/* .unverifiedMemberFindings */ .uP)(observed, [member]).length === 0);
 	});
 	if (stopped.length === 0)
 		return undefined;
-	const mismatches = (0,_members_who_joins_and_leaves_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed)?.findings ?? (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .membershipDifferences */ .j6)(desired, cluster);
+	const mismatches = (0,_members_membership_change_js__WEBPACK_IMPORTED_MODULE_10__/* .membershipChange */ .pA)(desired, observed)?.findings ?? (0,_state_member_list_js__WEBPACK_IMPORTED_MODULE_16__/* .membershipDifferences */ .j6)(desired, cluster);
 	const members = mismatches.length > 0 ? [] : startableMembers(desired, observed, stopped, now);
 	const reason = 'stopped, with its data; it is started with its current configuration';
 	return members.length > 0 ? { kind: 'start', clusterId: cluster.clusterId, members, reason } : undefined;
@@ -11740,14 +11775,14 @@ const rolledChanges = (plan, observed, member) => {
 /* harmony export */   Ar: function() { return /* binding */ adviceOnServicesDown; },
 /* harmony export */   Ew: function() { return /* binding */ otherEtcdUnits; },
 /* harmony export */   HT: function() { return /* binding */ neighbourRemarks; },
-/* harmony export */   J4: function() { return /* binding */ strandedServiceFindings; },
+/* harmony export */   c4: function() { return /* binding */ disabledServiceFindings; },
 /* harmony export */   so: function() { return /* binding */ neighbourFindings; }
 /* harmony export */ });
 /* unused harmony export unwantedServicesFile */
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _message_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(9568);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(77913);
 /* harmony import */ var _plan_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(48720);
@@ -11787,10 +11822,10 @@ const neighbourFindings = ({ hosts, boots = [] }, rebooted) => {
 		}))),
 	];
 };
-const unwantedServicesFile = (serviceName) => `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
+const unwantedServicesFile = (serviceName) => `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$}/${serviceName}/reboot-without`;
 const adviceOnServicesDown = (serviceName) => `read the journal of each there (${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `journalctl -b -u UNIT`}) and start it, and enable it if it is not; if one is not wanted any more, run there as root: ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `echo UNIT >>${unwantedServicesFile(serviceName)}`}`;
 const isStartedByRun = ({ service }, unit) => [...(service.dependents ?? []), ...(service.notedDependents ?? [])].includes(unit);
-const strandedServiceFindings = ({ roll }, host, { services }) => {
+const disabledServiceFindings = ({ roll }, host, { services }) => {
 	const units = services.flatMap(({ unit, start }) => start === 'manual' && !isStartedByRun(host, unit) ? unit : []);
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0 && roll.afterMember === '', {
 		kind: 'service-not-enabled',
@@ -11815,16 +11850,16 @@ const neighbourRemarks = (host, { services }) => {
 	const { member, foreignEtcd } = host;
 	// The plan has a line of its own for the units that depend on etcd, and the run starts them.
 	const others = services.filter(({ unit }) => !isStartedByRun(host, unit));
-	const say = (start, words) => {
+	const describeServices = (start, label) => {
 		const units = others.flatMap((one) => (one.start === start ? one.unit : []));
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member, `${words}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`));
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(units.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member, `${label}: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(units)}`));
 	};
 	const etcds = foreignEtcd.map(({ container, unit, byHand, pid }) => container === undefined && (byHand || unit === '') ? `PID ${pid}` : (container ?? unit));
 	return {
-		clientEffects: say('boot', 'these services stop with the host, and must run again before the next one'),
+		clientEffects: describeServices('boot', 'these services stop with the host, and must run again before the next one'),
 		warnings: [
-			...say('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
-			...say('transient', 'these services end with the reboot, and nothing starts them again'),
+			...describeServices('manual', 'these services do not start at boot, so the run stops unless after-member starts them'),
+			...describeServices('transient', 'these services end with the reboot, and nothing starts them again'),
 			...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(etcds.length > 0, (0,_message_js__WEBPACK_IMPORTED_MODULE_8__/* .ofMember */ .mB)(member, `another etcd stops with the host, without a check of its cluster or a leadership transfer: ${(0,_warnings_dependents_js__WEBPACK_IMPORTED_MODULE_4__/* .listUnits */ .EN)(etcds)}`)),
 		],
 	};
@@ -11837,14 +11872,14 @@ const neighbourRemarks = (host, { services }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   K: function() { return /* binding */ comebackFindings; },
-/* harmony export */   u: function() { return /* binding */ pathsToStart; }
+/* harmony export */   H: function() { return /* binding */ pathsNeededToStart; },
+/* harmony export */   t: function() { return /* binding */ startAgainFindings; }
 /* harmony export */ });
 /* harmony import */ var _advised_command_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(81367);
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__ = __webpack_require__(47891);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(98898);
 /* harmony import */ var _health_service_state_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(5565);
 /* harmony import */ var _pki_trust_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(69818);
@@ -11870,41 +11905,41 @@ const neighbourRemarks = (host, { services }) => {
 
 
 
-const pathsToStart = (desired, { member, adopted }) => {
+const pathsNeededToStart = (desired, { member, adopted }) => {
 	const layout = adopted?.layout ?? (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutOf */ .aH)(desired, { name: member });
 	const files = layout.adopted
 		? [layout.adopted.program, ...Object.values(layout.adopted.files).map(({ path }) => path)]
-		: [(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout))];
+		: [(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .toolPath */ .Ou)(layout, 'etcd'), ...Object.values((0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .tlsFilePaths */ .kT)(layout))];
 	const config = (adopted?.override.config ?? adopted?.config)?.path ?? '';
 	return [...new Set([layout.dataDir, layout.walDir, ...files, config])].filter((path) => path.startsWith('/'));
 };
-const comebackFindings = (asked, observed, name, now) => {
-	const member = asked.members.find((one) => one.name === name);
+const startAgainFindings = (requested, observed, name, now) => {
+	const member = requested.members.find((one) => one.name === name);
 	const [desired, host, facts] = [
-		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(asked, member),
+		(0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_8__/* .desiredFor */ .ER)(requested, member),
 		(0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_9__/* .hostOf */ .w4)(observed, member),
 		(0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .bootFactsOf */ .Js)(observed, name),
 	];
 	const planned = { desired, observed, host, works: new Set(['start']) };
 	return [
 		...(0,_checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .checkHost */ .RC)(planned),
-		...noteFindings(planned),
+		...stateDirectoryFindings(planned),
 		...missingPathFindings(desired, host, facts),
-		...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_4__/* .refusedEditFindings */ .B)(asked, observed, member, facts),
-		...programFindings(observed, host),
+		...(0,_checks_edits_js__WEBPACK_IMPORTED_MODULE_4__/* .refusedEditFindings */ .B)(requested, observed, member, facts),
+		...binaryFindings(observed, host),
 		...unusableTlsFindings(host, observed.hosts, now),
-		...(desired.reboot ? [...bootStartFindings(desired, host), ...fleetingFindings(facts)] : []),
+		...(desired.reboot ? [...bootStartFindings(desired, host), ...notPersistentFindings(facts)] : []),
 		...(desired.reboot ? routeFindings(desired, member, facts) : []),
 	];
 };
-const noteFindings = ({ host, ...planned }) => [
+const stateDirectoryFindings = ({ host, ...planned }) => [
 	..._checks_checks_js__WEBPACK_IMPORTED_MODULE_3__/* .privatePathsCheck */ .sv.find({
 		...planned,
 		host: { ...host, exposed: (host.exposed ?? []).filter(({ of }) => of === 'state') },
 	}),
 	...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(host.stateDir?.writable === false, {
 		kind: 'not-writable',
-		problem: `${_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be written to`,
+		problem: `${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .STATE_DIR */ .e$} cannot be written to`,
 		next: 'mount its file system read-write',
 	}),
 ];
@@ -11922,7 +11957,7 @@ const missingPathFindings = ({ layout }, { hasMemberData, deleted }, { missing }
 		next: 'restore it, or correct the input that sets its directory',
 	})),
 ];
-const programFindings = (observed, host) => {
+const binaryFindings = (observed, host) => {
 	const change = (0,_stages_restart_turns_js__WEBPACK_IMPORTED_MODULE_7__/* .pendingRelease */ .J4)(observed, host);
 	if (change && ((0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.from) !== (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .minorOf */ .Hs)(change.to) || (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_11__/* .isDowngrade */ .qk)([change.from], change.to))) {
 		return [
@@ -11963,12 +11998,12 @@ const unusableTlsFindings = (host, hosts, now) => {
 };
 const bootStartFindings = ({ layout }, { service }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(!(0,_health_service_state_js__WEBPACK_IMPORTED_MODULE_12__/* .isEnabledAtBoot */ .Pk)(service) && service.loadState !== 'masked', {
 	kind: 'unit-not-enabled',
-	problem: `${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
+	problem: `${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .unitName */ .Cq)(layout)} is ${service.unitFileState || 'not there'}, so it would not start at boot`,
 	next: `run ${(0,_advised_command_js__WEBPACK_IMPORTED_MODULE_0__/* .shell */ .vf) `systemctl enable ${layout.serviceName}`} there`,
 });
-const MOVE_IT = 'move that to a disk';
-const FLEETING_WORDS = {
-	memory: (place) => [`${place}, which is in memory`, MOVE_IT],
+const MOVE_TO_DISK = 'move that to a disk';
+const NOT_PERSISTENT_MESSAGES = {
+	memory: (place) => [`${place}, which is in memory`, MOVE_TO_DISK],
 	temporary: (place) => [`${place}, which a boot may empty`, 'move that to another directory'],
 	unlisted: (place) => [
 		`${place}, which neither /etc/fstab nor a unit mounts at boot`,
@@ -11985,9 +12020,9 @@ const FLEETING_WORDS = {
 	],
 	unknown: () => ['a mount that findmnt does not show', 'install util-linux there'],
 };
-const fleetingFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((alike) => {
-	const [where, next] = FLEETING_WORDS[alike[0].kind](alike[0].place);
-	const paths = [...new Set(alike.map(({ path }) => path))].join(', ');
+const notPersistentFindings = ({ fleeting }) => (0,_cluster_group_by_js__WEBPACK_IMPORTED_MODULE_13__/* .groupBy */ .$)(fleeting, ({ kind, place }) => `${kind} ${place}`).map((group) => {
+	const [where, next] = NOT_PERSISTENT_MESSAGES[group[0].kind](group[0].place);
+	const paths = [...new Set(group.map(({ path }) => path))].join(', ');
 	return { kind: 'lost-at-boot', problem: `needs ${paths} on ${where}`, next };
 });
 const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction }) => {
@@ -11996,8 +12031,8 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 		return [{ kind: 'runs-the-action', problem, next: 'run this from another machine' }];
 	}
 	const isNamed = jumps.some(({ host, port }) => [ssh.host, address].includes(host) && port === ssh.port);
-	// A host that connects to its own address uses that as the source. The agent of a cloud's tunnel connects
-	// over loopback, and comes back by itself.
+	// A host that connects to its own address uses that as the source. Loopback without a jump host is the
+	// agent of a cloud provider's tunnel, which reconnects by itself.
 	const isLoopback = route !== undefined && (0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_14__/* .isLoopbackAddress */ .Ow)(route.from);
 	const isFromItself = isLoopback ? jumps.length > 0 : route !== undefined && route.from === route.to;
 	return (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNamed || isFromItself, {
@@ -12032,8 +12067,8 @@ const routeFindings = ({ ssh: { jumps } }, { ssh, address }, { route, runsAction
 /* harmony import */ var _state_hosts_js__WEBPACK_IMPORTED_MODULE_12__ = __webpack_require__(7234);
 /* harmony import */ var _old_cluster_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(22552);
 /*
- * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it:
- * otherwise the hosts would hold two clusters.
+ * Plans `deploy` with `cancel-restore`. A restore can be cancelled only if no host can have committed it.
+ * Otherwise the hosts would hold two clusters.
  */
 
 
@@ -12109,16 +12144,16 @@ const cancelRestoreFindingsOn = (host, hosts) => {
 			},
 		];
 	}
-	// Without its record, nothing would give the old data its name again once the disk is back.
+	// Cancelling deletes the record. Old data on an unmounted disk would then never get its name back.
 	return (host.unmounted ?? []).map((point) => ({ ...(0,_checks_unmounted_js__WEBPACK_IMPORTED_MODULE_5__/* .unmountedDataDisk */ .r)(point, 'the old data'), about }));
 };
 const unlistedRestoreHostFindings = (desired, observed) => {
 	const records = (0,_guards_unfinished_restore_js__WEBPACK_IMPORTED_MODULE_6__/* .unfinishedRestoresOn */ .wS)(observed.hosts);
 	const recorded = Object.assign({}, ...records.map((one) => one.members));
 	const members = (0,_old_cluster_js__WEBPACK_IMPORTED_MODULE_10__/* .recordedMembersWithHosts */ .hJ)({ desired, observed }, recorded);
-	const seen = members.flatMap(({ host }) => host ?? []);
+	const listedHosts = members.flatMap(({ host }) => host ?? []);
 	const hasOldData = ({ dataOf }) => records.every(({ oldClusterId }) => oldClusterId === dataOf?.clusterId);
-	if (new Set(seen).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(members.length) && seen.some(hasOldData))
+	if (new Set(listedHosts).size >= (0,_cluster_member_js__WEBPACK_IMPORTED_MODULE_11__/* .quorumOf */ .NI)(members.length) && listedHosts.some(hasOldData))
 		return [];
 	return members
 		.filter(({ host }) => host === undefined)
@@ -12131,13 +12166,13 @@ const unlistedRestoreHostFindings = (desired, observed) => {
 	}));
 };
 const layoutOfRestore = (desired, observed, host) => {
-	const model = [host, ...observed.hosts].find(({ service }) => service.unit);
-	if (model === undefined)
+	const hostWithUnit = [host, ...observed.hosts].find(({ service }) => service.unit);
+	if (hostWithUnit === undefined)
 		return undefined;
-	if (model.adopted)
-		return model.adopted.layout;
-	const { serviceUser } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(model.service.unit?.text ?? '');
-	return { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, model), serviceUser };
+	if (hostWithUnit.adopted)
+		return hostWithUnit.adopted.layout;
+	const { serviceUser } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_1__/* .inputsFromUnit */ .Ae)(hostWithUnit.service.unit?.text ?? '');
+	return { ...(0,_bootstrap_evidence_js__WEBPACK_IMPORTED_MODULE_3__/* .layoutInUnit */ .CR)(desired, hostWithUnit), serviceUser };
 };
 const cancelPreflightFindings = (desired, observed, name) => {
 	const host = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_12__/* .hostOf */ .w4)(observed, { name });
@@ -12157,6 +12192,7 @@ const cancelPreflightFindings = (desired, observed, name) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Hz: function() { return /* binding */ committedRestore; },
+/* harmony export */   On: function() { return /* binding */ uncommittedRestore; },
 /* harmony export */   Rk: function() { return /* binding */ oldClusterId; },
 /* harmony export */   XN: function() { return /* binding */ identityFindings; },
 /* harmony export */   Zf: function() { return /* binding */ repeatedRestore; },
@@ -12165,7 +12201,6 @@ const cancelPreflightFindings = (desired, observed, name) => {
 /* harmony export */   kq: function() { return /* binding */ hostsWithMember; },
 /* harmony export */   s5: function() { return /* binding */ continuedIdentityFindings; },
 /* harmony export */   xE: function() { return /* binding */ restoreRecordOn; },
-/* harmony export */   y0: function() { return /* binding */ begunRestore; },
 /* harmony export */   y1: function() { return /* binding */ asksForSameRestore; }
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(52718);
@@ -12186,7 +12221,7 @@ const cancelPreflightFindings = (desired, observed, name) => {
 
 const restoreRecordsIn = ({ traces }) => traces.flatMap(({ record }) => record ?? []);
 const restoreRecordOn = ({ traces }, name) => traces.find(({ member }) => member === name)?.record;
-const begunRestore = (situation) => restoreRecordsIn(situation).find(({ phase }) => phase === 'begun');
+const uncommittedRestore = (situation) => restoreRecordsIn(situation).find(({ phase }) => phase === 'begun');
 const committedRestore = (situation) => {
 	const records = restoreRecordsIn(situation);
 	return records.find(({ phase, token }) => phase !== 'begun' && records.some((other) => other.token === token && (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestoreUnfinished */ .sz)(other)));
@@ -12197,7 +12232,7 @@ const asksForSameRestore = ({ from, asked: { confirm } }, record) => record.from
 const REPEAT_WITHIN_MS = 24 * 3_600_000;
 const isRepeatOf = (situation, record) => {
 	const { asked, traces } = situation;
-	// Earlier releases did not record it, but needed it to replace a cluster.
+	// Earlier releases did not record `confirm`, but required it to replace a cluster.
 	const hadConfirm = (record.confirm ?? record.oldClusterId) !== '';
 	const own = traces.filter((trace) => trace.record?.token === record.token);
 	const hasLaterBackup = own.some((trace) => trace.record?.phase === 'done' && trace.since?.hasBackup);
@@ -12205,31 +12240,33 @@ const isRepeatOf = (situation, record) => {
 		own.every(({ since }) => (since?.ms ?? 0) < REPEAT_WITHIN_MS) &&
 		(asked.confirm !== '' || !(hadConfirm || (asked.from.kind === 'latest' && hasLaterBackup))));
 };
-const repeatedRestore = (situation) => begunRestore(situation)
+const repeatedRestore = (situation) => uncommittedRestore(situation)
 	? undefined
 	: restoreRecordsIn(situation).find((record) => record.clusterId === oldClusterId(situation) && isRepeatOf(situation, record));
 const hostsWithMember = (situation) => situation.observed.hosts.flatMap(({ member, hasMemberData, dataOf, process }) => {
 	const record = restoreRecordOn(situation, member);
-	const setAside = record?.phase === 'begun' ? record.oldClusterId : '';
-	return hasMemberData || process || setAside ? [{ member, id: dataOf?.clusterId ?? setAside }] : [];
+	const oldDataClusterId = record?.phase === 'begun' ? record.oldClusterId : '';
+	return hasMemberData || process || oldDataClusterId
+		? [{ member, id: dataOf?.clusterId ?? oldDataClusterId }]
+		: [];
 });
 const oldClusterId = (situation) => situation.observed.cluster?.clusterId ?? hostsWithMember(situation).find(({ id }) => id !== '')?.id ?? '';
 const oldRevision = (situation, snapshot) => {
 	const { cluster, offlineData = [], hosts } = situation.observed;
-	const bringsBack = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
+	const includesDestroyed = hostsWithMember(situation).length === 0 || (0,_cluster_data_history_js__WEBPACK_IMPORTED_MODULE_2__/* .firstDestroyedMember */ .O)(hosts)?.clusterId === snapshot?.clusterId;
 	return (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .highestKnownRevision */ .XM)([
 		...[...(cluster?.statuses ?? []), ...offlineData].map(({ revision }) => revision),
 		// An earlier restore has raised the revision, even if its data is lost by now.
 		...restoreRecordsIn(situation).map((record) => record.phase === 'begun' ? record.oldRevision : (0,_cluster_data_restore_record_js__WEBPACK_IMPORTED_MODULE_0__/* .revisionAfterRestore */ .sH)(record)),
-		...(bringsBack ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
+		...(includesDestroyed ? situation.traces.map(({ destroyedRevision }) => destroyedRevision) : []),
 	]);
 };
 const identityFindings = (situation) => {
 	const { desired, asked } = situation;
 	const [id, holding] = [oldClusterId(situation), hostsWithMember(situation)];
-	const strangers = holding.filter((holder) => holder.id !== '' && holder.id !== id);
-	if (strangers.length > 0) {
-		return strangers.map((holder) => ({
+	const inOtherCluster = holding.filter((holder) => holder.id !== '' && holder.id !== id);
+	if (inOtherCluster.length > 0) {
+		return inOtherCluster.map((holder) => ({
 			kind: 'several-clusters',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_1__/* .aboutMembers */ .zp)(holder.member),
 			problem: `holds data of cluster ${holder.id}, and other hosts of cluster ${id}`,
@@ -12279,7 +12316,7 @@ const recordedMembersWithHosts = ({ desired, observed }, recorded) => Object.ent
 	const found = (0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_6__/* .stayingAndLeavingMembers */ .KB)(desired).find((member) => {
 		const isOtherMember = member.name !== name && Object.hasOwn(recorded, member.name);
 		const isListedThere = [(0,_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_5__/* .peerAddressOf */ .uN)(member), ...(isOtherMember ? [] : [member.address])].some(isRecordedAddress);
-		// A name needs more: a host that leaves may have had it. Such a host is restoring without new data.
+		// The name alone is no match, because a leaving host may have had it. Such a host has no new data.
 		const { addresses = [], restoring, hasNewData } = (0,_state_hosts_js__WEBPACK_IMPORTED_MODULE_7__/* .hostOf */ .w4)(observed, member);
 		const confirmsName = restoring ? hasNewData === true : addresses.some(isRecordedAddress);
 		return isListedThere || (member.name === name && confirmsName);
@@ -12404,7 +12441,7 @@ const databaseAheadFinding = (desired, { survivor, holders, gone }) => {
 /* harmony export */ });
 /* harmony import */ var _cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(52718);
 /* harmony import */ var _cluster_member_js__WEBPACK_IMPORTED_MODULE_4__ = __webpack_require__(16918);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(42445);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(39876);
 /* harmony import */ var _findings_js__WEBPACK_IMPORTED_MODULE_5__ = __webpack_require__(77913);
@@ -12451,7 +12488,7 @@ const findMovedMembers = (desired, observed) => {
 		const up = answers || hosts.some(({ peers }) => peers?.includes(row.id) === true);
 		const { address, words } = (0,_etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .inputsFromUnit */ .Ae)(host?.service.unit?.text ?? '');
 		const was = address === undefined || host?.adopted ? undefined : { address, ...words };
-		return [{ member, row, up, ...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressWords */ .QK) && { was }) }];
+		return [{ member, row, up, ...(was && [was, member].some(_cluster_addresses_js__WEBPACK_IMPORTED_MODULE_6__/* .hasAddressOptions */ .fr) && { was }) }];
 	});
 };
 const rowOfHost = ({ layout }, host, { clusterId, members }) => {
@@ -12461,7 +12498,7 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 	const settings = (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .runningSettings */ .t)(host) ?? (unitHolds?.length ? (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .unitSettings */ .Ys)(host) : undefined);
 	if (settings === undefined)
 		return undefined;
-	const isInPlace = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .walFolder */ .F9)(layout);
+	const isInPlace = settings.value('data-dir') === layout.dataDir && settings.value('wal-dir') === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .walDirFlag */ .iE)(layout);
 	return isInPlace
 		? undefined
 		: members.find(({ name, peerUrls }) => name === host.member && peerUrls.some((url) => (0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_1__/* .listensAt */ .Ag)(settings, url)));
@@ -12481,7 +12518,7 @@ const rowOfHost = ({ layout }, host, { clusterId, members }) => {
 /* harmony export */   jR: function() { return /* binding */ obsoleteFiles; },
 /* harmony export */   oO: function() { return /* binding */ withoutOldUnit; }
 /* harmony export */ });
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _etcd_settings_environment_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(53903);
 /* harmony import */ var _etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(75341);
 /* harmony import */ var _etcd_unit_read_unit_js__WEBPACK_IMPORTED_MODULE_3__ = __webpack_require__(39876);
@@ -12509,17 +12546,17 @@ const staysOurs = ({ layout, ownLayout }, { units, serviceName }) => {
 };
 const setsStart = ({ unitText }) => (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_2__/* .parseUnit */ .E8)(unitText).some(({ key, value }) => /^(?:ExecStart|EnvironmentFile|User|Group|Type|WorkingDirectory)$/.test(key) ||
 	(key === 'Environment' && value.includes('ETCD_')));
-const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
+const localDropIns = ({ units, layout }) => units.filter(({ path }) => path.startsWith(`${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout)}.d/`));
 const obsoleteFiles = (host, to) => {
 	const { adopted } = host;
 	const { layout, override } = adopted;
 	if ((0,_current_member_js__WEBPACK_IMPORTED_MODULE_5__/* .managerOf */ .dM)(host) === 'etcd-deploy')
-		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
+		return (0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(layout.serviceName !== to.serviceName, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(layout));
 	return [
 		...localDropIns(adopted)
 			.filter(setsStart)
 			.map(({ path }) => path),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(override.unitText !== undefined, (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(layout).dropIn),
 		...(override.config === undefined ? [] : [override.config.path]),
 	];
 };
@@ -12544,8 +12581,8 @@ const oldUnitWarnings = (host, to, unit) => {
 	const lost = [...files.flatMap(({ unitText }) => keysIn(unitText)), ...variablesOf(host)].filter((name) => !kept.includes(name) && !REPLACED.test(name) && !name.startsWith('ETCD_'));
 	return [
 		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_6__/* .when */ .z)(lost.length > 0, `its new unit does not set ${[...new Set(lost)].join(', ')}: put what you still need into a drop-in`),
-		adopted.units[0]?.path === (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
-			? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
+		adopted.units[0]?.path === (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)
+			? `do not run the tool that set it up again, which would overwrite ${(0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .unitPath */ ._c)(to)}; the old unit is kept in ${_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE_DIR */ .e$}/${to.serviceName}/replaced`
 			: `keep the package of ${adopted.units[0]?.path} installed and on hold: upgrading it restarts the member, removing it stops the member, and purging it may delete the data`,
 	].map((warning) => (0,_message_js__WEBPACK_IMPORTED_MODULE_7__/* .ofMember */ .mB)(host.member, warning));
 };
@@ -13100,7 +13137,7 @@ const digestedItems = ({ kind, items }) => planners/* STAGES */.an[kind].digest 
 /* unused harmony export withDropIn */
 /* harmony import */ var _cluster_desired_js__WEBPACK_IMPORTED_MODULE_15__ = __webpack_require__(90672);
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_status_raft_members_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(94772);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_17__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(16169);
@@ -13154,7 +13191,7 @@ const observedAfter = (observed, step) => {
 	const certified = (0,_stages_planners_js__WEBPACK_IMPORTED_MODULE_10__/* .certifiedIn */ .p8)(step.stages);
 	const statuses = cluster.statuses && statusesAfter(cluster.statuses, hosts, step);
 	// The marker files of a downgrade stay until all members run the same minor release.
-	const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeNote */ .a)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
+	const isHalfWay = (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_16__/* .hasDowngradeMarker */ .x)(observed.hosts) && new Set(statuses?.map(({ version }) => (0,_cluster_version_js__WEBPACK_IMPORTED_MODULE_17__/* .minorOf */ .Hs)(version))).size > 1;
 	const noted = hosts.map((host) => (isHalfWay ? { ...host, downgradeNote: true } : host));
 	const switchesOff = step.stages.some((stage) => stage.kind === 'revert-authentication' && stage.items.some(({ isOutdated }) => !isOutdated));
 	return {
@@ -13311,7 +13348,7 @@ const withCa = (host, { target: { layout, certificates } }) => ({
 	...host,
 	files: {
 		...host.files,
-		ca: { path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
+		ca: { path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).ca, mode: '644', owner: 'root', text: certificates.caPem },
 	},
 });
 const withNewCertificate = ({ handshake, pairRefused, rejectedFrom, ...host }, work) => {
@@ -13322,7 +13359,7 @@ const withNewCertificate = ({ handshake, pairRefused, rejectedFrom, ...host }, w
 	return withPrivateKey({ ...host, files }, work);
 };
 const withPrivateKey = (host, { target: { layout } }) => {
-	const key = { path: (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' };
+	const key = { path: (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .tlsFilePaths */ .kT)(layout).serverKey, mode: '600', owner: layout.serviceUser, text: '' };
 	return { ...host, files: { ...host.files, serverKey: key, peerKey: key } };
 };
 const withUnit = (host, { units }) => {
@@ -13372,9 +13409,9 @@ const withoutMember = ({ dataOf, damaged, deleted, locked, addresses, peers, han
 });
 const withDropIn = (host, { settled: unitText, config }) => {
 	const { adopted, service } = host;
-	const paths = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
+	const paths = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .overridePaths */ .zY)(adopted.layout);
 	const files = { dropIn: unitText, ...(config !== undefined && { config }) };
-	const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host), (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .folderOf */ .yS)(paths.dropIn), files);
+	const { argv = [] } = (0,_etcd_drop_in_drop_in_js__WEBPACK_IMPORTED_MODULE_2__/* .startAfterDropIn */ .J)((0,_state_adopted_js__WEBPACK_IMPORTED_MODULE_12__/* .startOf */ .GH)(host), (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .parentOf */ .gN)(paths.dropIn), files);
 	const override = {
 		unitText,
 		...(config !== undefined && { config: { path: paths.config, lines: config } }),
@@ -13532,7 +13569,7 @@ const withFrequentRaftSnapshots = (etcd) => ({
 __webpack_require__.d(__webpack_exports__, {
   lG: function() { return /* binding */ inputsAfterTlsStep; },
   s2: function() { return /* binding */ needsTlsBeforeLayout; },
-  rD: function() { return /* binding */ openTlsSteps; },
+  mK: function() { return /* binding */ pendingTlsSteps; },
   FA: function() { return /* binding */ planTlsStep; },
   NV: function() { return /* binding */ refusalOfTls; },
   lR: function() { return /* binding */ tlsNotes; }
@@ -13593,24 +13630,24 @@ var copy_model = __webpack_require__(35878);
 const unusedSettingFindings = (member, host, now) => {
 	const settings = (0,added_tls/* startFlagsOf */.VP)(host);
 	const { files, adopted } = host;
-	const hasTheirs = (port, flag) => (0,settings_tls/* listensOnlyPlain */.tD)(settings, port) &&
+	const hasUnusedCertificate = (port, flag) => (0,settings_tls/* listensOnlyPlain */.tD)(settings, port) &&
 		!['', (0,added_tls/* addedTlsFiles */.dw)(host).serverCertificate].includes((0,cluster_desired/* lastFlag */.p3)(settings, flag) ?? '');
-	// A single member on loopback gets its peers at its own address.
+	// A single member on loopback will serve peers at its host's address.
 	const asPeer = (0,places/* isLocalUrl */.Lr)(member.peerUrl) ? member : { ...member, address: (0,addresses/* peerAddressOf */.uN)(member) };
 	// `names` marks a certificate that an earlier step of the run will have issued.
-	const fits = (file, holder, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(holder, file.text, caPem, now));
-	const fitsPeers = adopted.peerCaPem !== '' && fits(files.peerCertificate, asPeer, adopted.peerCaPem);
+	const isValid = (file, holder, caPem) => file !== undefined && ('names' in file || (0,copy_model/* isCertificateValidFor */.RS)(holder, file.text, caPem, now));
+	const isValidForPeers = adopted.peerCaPem !== '' && isValid(files.peerCertificate, asPeer, adopted.peerCaPem);
 	const removeOrRenew = (prefix) => `remove --${prefix}cert-file and --${prefix}key-file from its settings, and run the restart operation; or first renew that certificate in a deploy without tls`;
 	return [
-		...(0,findings/* when */.z)(hasTheirs('peer', 'peer-cert-file') && !fitsPeers, {
+		...(0,findings/* when */.z)(hasUnusedCertificate('peer', 'peer-cert-file') && !isValidForPeers, {
 			what: `a certificate for peers that is not valid for ${asPeer.address} under a CA in --peer-trusted-ca-file`,
 			next: removeOrRenew('peer-'),
 		}),
-		...(0,findings/* when */.z)(hasTheirs('client', 'cert-file') && !fits(files.serverCertificate, member, ''), {
+		...(0,findings/* when */.z)(hasUnusedCertificate('client', 'cert-file') && !isValid(files.serverCertificate, member, ''), {
 			what: `a certificate for clients that is not valid for ${member.address}`,
 			next: removeOrRenew(''),
 		}),
-		...(0,findings/* when */.z)((0,settings_tls/* listensOnlyPlain */.tD)(settings, 'client') && (0,settings_tls/* namesUsersByCertificate */.DY)(settings), {
+		...(0,findings/* when */.z)((0,settings_tls/* listensOnlyPlain */.tD)(settings, 'client') && (0,settings_tls/* hasClientCertAuth */.W_)(settings), {
 			what: "--client-cert-auth, which beside plain HTTP lets anybody act under the member's name",
 			next: 'remove --client-cert-auth from its settings, and run the restart operation',
 		}),
@@ -13670,10 +13707,10 @@ const hostsToSecure = ({ tls, members }, observed) => (tls === undefined ? [] : 
 	.map((member) => (0,hosts/* hostOf */.w4)(observed, member))
 	.filter(adopted/* isAdopted */.YP)
 	.filter((host) => (0,current_member/* managerOf */.dM)(host) === 'other-tool');
-const openTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* startFlagsOf */.VP)(host), step)));
+const pendingTlsSteps = (desired, observed) => settings_tls/* TLS_STEPS */.e$.filter((step) => step !== 'close' || desired.tls === 'only').filter((step) => hostsToSecure(desired, observed).some((host) => (0,settings_tls/* lacksTlsStep */.ms)((0,added_tls/* startFlagsOf */.VP)(host), step)));
 const refusalOfTls = (desired, observed, now) => (0,blocked/* blockedIfAny */.mV)('the cluster cannot be moved to TLS', [
 	...hostsToSecure(desired, observed).flatMap((host) => (0,findings/* withSubject */.t)((0,plan_plan/* aboutMembers */.zp)(host.member), tlsObstacles(desired.members.find(({ name }) => name === host.member), host, now))),
-	...(0,findings/* when */.z)(desired.givenLayout?.caDir !== undefined && openTlsSteps(desired, observed).includes('listen'), {
+	...(0,findings/* when */.z)(desired.givenLayout?.caDir !== undefined && pendingTlsSteps(desired, observed).includes('listen'), {
 		kind: 'tls-with-ca-dir',
 		about: (0,plan_plan/* aboutInput */.qj)('ca-dir'),
 		problem: 'selects the TLS files for querying adopted members, but these members have none yet',
@@ -13703,9 +13740,9 @@ const memberAfter = (step, member) => ({
 	...(step === 'peers' && { peerUrl: (0,cluster_member/* withScheme */.GV)(member.peerUrl, 'https') }),
 	...(step === 'close' && { clientUrl: (0,cluster_member/* withScheme */.GV)(member.clientUrl, 'https') }),
 });
-const planTlsStep = (reached, observed, step, now) => {
-	const members = reached.members.map((member) => memberAfter(step, member));
-	const desired = { ...reached, members, tlsStep: step };
+const planTlsStep = (current, observed, step, now) => {
+	const members = current.members.map((member) => memberAfter(step, member));
+	const desired = { ...current, members, tlsStep: step };
 	const moved = (0,moved_members/* findMovedMembers */.Qh)(desired, observed);
 	const plan = (0,change/* planChange */.A)(desired, (0,new_address/* withNewAddresses */.h7)(observed, moved), { now, moved });
 	if (plan.kind === 'blocked')
@@ -13720,21 +13757,21 @@ const planTlsStep = (reached, observed, step, now) => {
 const needsTlsBeforeLayout = (current, observed) => {
 	const { members, tls } = current;
 	const { members: listed = [], statuses = [] } = observed.cluster ?? {};
-	return (openTlsSteps(current, observed).length > 0 &&
+	return (pendingTlsSteps(current, observed).length > 0 &&
 		listed.length === members.length &&
 		members.every(({ peerUrl }) => listed.some((row) => (0,cluster_member/* hasPeerAddress */.l0)(row, peerUrl))) &&
 		new Set(statuses.map(({ version }) => version)).size === 1 &&
 		(tls === 'only' || !members.some(({ clientUrl }) => (0,cluster_member/* isPlainUrl */.Aj)(clientUrl))));
 };
-const inputsAfterTlsStep = (asked, target, forecast) => {
+const inputsAfterTlsStep = (requested, target, forecast) => {
 	if (target.tlsStep === undefined)
-		return asked;
-	if (!asked.ownLayout) {
+		return requested;
+	if (!requested.ownLayout) {
 		const after = (member) => target.members.find(({ name }) => name === member.name) ?? member;
-		return { ...asked, members: asked.members.map(after) };
+		return { ...requested, members: requested.members.map(after) };
 	}
-	const { inherited, ...etcd } = asked.etcd;
-	return { ...asked, etcd: (0,kept_inputs/* fillUnsetInputs */.uC)({ ...asked, etcd }, forecast).etcd };
+	const { inherited, ...etcd } = requested.etcd;
+	return { ...requested, etcd: (0,kept_inputs/* fillUnsetInputs */.uC)({ ...requested, etcd }, forecast).etcd };
 };
 const tlsNotes = ({ operation, tls }, { hosts, cluster }) => (0,findings/* when */.z)(operation === 'deploy' &&
 	tls === 'both' &&
@@ -13765,8 +13802,8 @@ __webpack_require__.d(__webpack_exports__, {
 var cluster_desired = __webpack_require__(90672);
 // EXTERNAL MODULE: ./src/cluster/member.ts
 var cluster_member = __webpack_require__(16918);
-// EXTERNAL MODULE: ./src/cluster/places.ts
-var places = __webpack_require__(48864);
+// EXTERNAL MODULE: ./src/cluster/paths.ts
+var paths = __webpack_require__(5778);
 // EXTERNAL MODULE: ./src/etcd/flags/flags.ts
 var flags = __webpack_require__(25813);
 // EXTERNAL MODULE: ./src/plan/other-etcds/neighbours.ts
@@ -13916,7 +13953,7 @@ const fillUnsetInputs = (asked, observed) => {
 	const addressed = (0,kept_addresses/* withKeptAddresses */.l5)(asked, units, present.length > 0 ? observed.cluster : undefined);
 	const located = withKeptPortsAndNames(withLeavingAsListed(addressed, observed, present), observed, present);
 	const isTakenOver = present.some(({ isOurs }) => !isOurs);
-	const free = (0,neighbours/* freePlaces */.$2)(located, observed.hosts, isTakenOver && located.etcd.peerPort !== places/* USUAL_PEER_PORT */.uQ);
+	const free = (0,neighbours/* freePlaces */.$2)(located, observed.hosts, isTakenOver && located.etcd.peerPort !== paths/* DEFAULT_PEER_PORT */.ll);
 	const certificates = keptCertificates(addressed, observed, present);
 	return {
 		...located,
@@ -14076,7 +14113,7 @@ const keptInheritance = (desired, { hosts }, present) => {
 /* harmony export */   z$: function() { return /* binding */ unknownFlagFindings; }
 /* harmony export */ });
 /* harmony import */ var _cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__ = __webpack_require__(96556);
-/* harmony import */ var _cluster_places_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(48864);
+/* harmony import */ var _cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(5778);
 /* harmony import */ var _cluster_version_js__WEBPACK_IMPORTED_MODULE_10__ = __webpack_require__(98898);
 /* harmony import */ var _etcd_flags_check_flag_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(78766);
 /* harmony import */ var _etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(25813);
@@ -14196,7 +14233,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
 		});
 	});
 	const newest = [...versions].sort(_cluster_version_js__WEBPACK_IMPORTED_MODULE_10__/* .compareMinors */ .I2).at(-1) ?? '';
-	if (findings.length > 0 && newest !== '' && (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .hasDowngradeNote */ .a)(hosts)) {
+	if (findings.length > 0 && newest !== '' && (0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_11__/* .hasDowngradeMarker */ .x)(hosts)) {
 		const logLine = `version is not set, and an earlier run did not finish a downgrade: all members get etcd ${newest}`;
 		return { ok: true, release: { ...desired.release, version: newest }, logLine };
 	}
@@ -14212,7 +14249,7 @@ const releaseOfCluster = (desired, { hosts, cluster }) => {
 const describeVersion = ({ process }, version) => process === undefined ? `is down and would start ${version}` : `runs ${version}`;
 const whyReleaseNotKept = ({ layout }, host, runs) => {
 	const { etcd, etcdctl } = host.binaries;
-	const path = (0,_cluster_places_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd');
+	const path = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_0__/* .toolPath */ .Ou)(layout, 'etcd');
 	const started = host.process?.argv[0] ?? (host.service.unit && (0,_etcd_unit_parse_unit_js__WEBPACK_IMPORTED_MODULE_5__/* .parseExecStart */ .z2)(host.service.unit.text)?.[0]);
 	if (etcd === undefined) {
 		const where = started === undefined || started === path ? '' : `: it starts ${started} (is bin-dir right?)`;
@@ -14297,7 +14334,7 @@ const flagReader = (host) => {
 
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
-  dW: function() { return /* binding */ planUnprovenSwitch; },
+  GZ: function() { return /* binding */ planAuthenticationRollback; },
   fK: function() { return /* binding */ withUsersLast; },
   MH: function() { return /* binding */ withoutComparedPasswords; }
 });
@@ -14341,35 +14378,35 @@ var client_auth = __webpack_require__(90128);
 
 
 const rangeKey = ({ from, to }) => JSON.stringify([from, to]);
-const essenceOf = (permissions) => ['read', 'write']
-	.map((right) => [...new Set(permissions.filter((one) => (0,auth_users/* includesRight */.Iq)(one, right)).map(rangeKey))].sort())
+const canonicalPermissions = (permissions) => ['read', 'write']
+	.map((right) => [...new Set(permissions.filter((one) => (0,auth_users/* grantsAccess */.C8)(one, right)).map(rangeKey))].sort())
 	.join('\n');
-const SAME_RIGHTS = { grants: [], revokes: [], gains: [], loses: [] };
-const rightsChange = (user, has, seen) => {
+const NO_PERMISSION_CHANGE = { grants: [], revokes: [], gains: [], loses: [] };
+const permissionChange = (user, currentRoles, seen) => {
 	if (user.isRoot)
-		return has.includes(auth_users/* ROOT */.Dl) ? undefined : { ...SAME_RIGHTS, gains: [auth_users/* ROOT */.Dl] };
+		return currentRoles.includes(auth_users/* ROOT */.Dl) ? undefined : { ...NO_PERMISSION_CHANGE, gains: [auth_users/* ROOT */.Dl] };
 	const wanted = user.grants.map(auth_users/* permissionOf */.Fp);
-	const present = permissionsOfRoles(has, seen);
-	if (!has.includes(auth_users/* ROOT */.Dl) && essenceOf(present) === essenceOf(wanted))
+	const present = permissionsOfRoles(currentRoles, seen);
+	if (!currentRoles.includes(auth_users/* ROOT */.Dl) && canonicalPermissions(present) === canonicalPermissions(wanted))
 		return undefined;
-	const own = (0,auth_users/* roleOfUser */.dV)(user.name);
-	const stored = seen.roles.find(({ name }) => name === own)?.permissions;
+	const ownRole = (0,auth_users/* roleOfUser */.dV)(user.name);
+	const stored = seen.roles.find(({ name }) => name === ownRole)?.permissions;
 	const isStored = (one) => stored?.some((other) => rangeKey(other) === rangeKey(one) && other.right === one.right) === true;
 	const ranges = new Set(wanted.map(rangeKey));
 	return {
 		...(stored === undefined && { addsRole: true }),
 		grants: user.grants.filter((grant) => !isStored((0,auth_users/* permissionOf */.Fp)(grant))),
 		revokes: (stored ?? []).filter((one) => !ranges.has(rangeKey(one))),
-		gains: has.includes(own) ? [] : [own],
-		loses: has.filter((role) => role !== own),
+		gains: currentRoles.includes(ownRole) ? [] : [ownRole],
+		loses: currentRoles.filter((role) => role !== ownRole),
 	};
 };
-const passwordChange = ({ name, usesPassword }, { password }, { seen, switchesOn, etcdUser }) => {
+const passwordChange = ({ name, usesPassword }, { password }, { seen, enablesAuth, etcdUser }) => {
 	if (!usesPassword)
 		return undefined;
-	// etcd ignores a new password for a user that was added without one, and does not say which users were.
-	// Nobody has a token yet, so it does no harm to add the user again.
-	if (switchesOn)
+	// etcd ignores a new password for a user that was added without one, and does not report which users were.
+	// No client has a token yet, so it is safe to add the user again.
+	if (enablesAuth)
 		return ['replace', 'its password is set, because etcd cannot compare it while authentication is off'];
 	if (!seen.isOn || password === 'same' || name === etcdUser)
 		return undefined;
@@ -14383,45 +14420,47 @@ const containsRange = (outer, { from, to }) => outer.from <= from &&
 	(outer.to === keys/* ALL_KEYS */.nX.to || (to !== keys/* ALL_KEYS */.nX.to && from < outer.to && to <= outer.to));
 const uncoveredBy = ({ isRoot, grants }, permissions) => permissions.flatMap((held) => ['read', 'write'].flatMap((right) => {
 	const isKept = isRoot ||
-		grants.some((grant) => (0,auth_users/* includesRight */.Iq)(grant, right) && containsRange((0,auth_users/* permissionOf */.Fp)(grant), held));
-	return (0,plan_findings/* when */.z)((0,auth_users/* includesRight */.Iq)(held, right) && !isKept, { ...held, right });
+		grants.some((grant) => (0,auth_users/* grantsAccess */.C8)(grant, right) && containsRange((0,auth_users/* permissionOf */.Fp)(grant), held));
+	return (0,plan_findings/* when */.z)((0,auth_users/* grantsAccess */.C8)(held, right) && !isKept, { ...held, right });
 }));
 const permissionsOfRoles = (names, { roles }) => roles.filter(({ name }) => names.includes(name)).flatMap(({ permissions }) => permissions);
 const losesReadAccess = (user, seen) => {
-	const has = seen.users.find(({ name }) => name === user.name)?.roles ?? [];
-	const held = has.includes(auth_users/* ROOT */.Dl) ? [{ ...keys/* ALL_KEYS */.nX, right: 'read' }] : permissionsOfRoles(has, seen);
+	const currentRoles = seen.users.find(({ name }) => name === user.name)?.roles ?? [];
+	const held = currentRoles.includes(auth_users/* ROOT */.Dl)
+		? [{ ...keys/* ALL_KEYS */.nX, right: 'read' }]
+		: permissionsOfRoles(currentRoles, seen);
 	return uncoveredBy(user, held).some(({ right }) => right === 'read');
 };
-const describeRightsChange = (user, { revokes, loses }, seen) => {
+const describePermissionChange = (user, { revokes, loses }, seen) => {
 	// A grant replaces the permission on the same range, so that one is narrowed without being revoked.
 	const staying = permissionsOfRoles([(0,auth_users/* roleOfUser */.dV)(user.name)], seen).filter((one) => !revokes.includes(one));
 	const lost = [
 		...[...revokes, ...uncoveredBy(user, staying)].map(({ right, from }) => `${right} on ${from === '\0' ? 'all keys' : (0,keys/* showKey */.Nh)(from)}`),
 		...loses.map((role) => `the role ${(0,auth_users/* showName */.$i)(role)}`),
 	];
-	return `it gets ${(0,auth_users/* describeRights */.RH)(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`;
+	return `it gets ${(0,auth_users/* describePermissions */.gH)(user)}${lost.length > 0 ? `, and loses ${lost.join(', ')}` : ''}`;
 };
-const userChange = (user, question) => {
+const userChange = (user, context) => {
 	const { name, usesPassword, neededAs } = user;
-	const existing = question.seen.users.find((candidate) => candidate.name === name);
-	const has = existing?.roles ?? [];
-	const rights = rightsChange(user, has, question.seen);
+	const existing = context.seen.users.find((candidate) => candidate.name === name);
+	const currentRoles = existing?.roles ?? [];
+	const permissions = permissionChange(user, currentRoles, context.seen);
 	const [account, why] = existing
-		? (passwordChange(user, existing, question) ?? [])
+		? (passwordChange(user, existing, context) ?? [])
 		: usesPassword
 			? ['add-with-password', 'it logs in with a password']
 			: ['add', 'it logs in with a certificate'];
-	if (account === undefined && rights === undefined)
+	if (account === undefined && permissions === undefined)
 		return undefined;
-	const { gains, loses, ...ofRole } = rights ?? SAME_RIGHTS;
-	const kept = has.filter((role) => !loses.includes(role));
+	const { gains, loses, ...roleChange } = permissions ?? NO_PERMISSION_CHANGE;
+	const kept = currentRoles.filter((role) => !loses.includes(role));
 	const reasons = [neededAs ?? why, ...(0,plan_findings/* when */.z)(neededAs !== undefined && account === 'replace', why)];
 	return {
 		user: name,
 		...(account && { account }),
-		...ofRole,
+		...roleChange,
 		...(account === 'replace' ? { gains: [...kept, ...gains], loses: [] } : { gains, loses }),
-		reason: [...reasons, rights && describeRightsChange(user, rights, question.seen)]
+		reason: [...reasons, permissions && describePermissionChange(user, permissions, context.seen)]
 			.filter(Boolean)
 			.join('; '),
 	};
@@ -14463,9 +14502,9 @@ const jwtEffects = ({ authConfigs, seen, endsOn, changes }) => (0,plan_findings/
 
 
 
-const planUnprovenSwitch = (observed) => {
+const planAuthenticationRollback = (observed) => {
 	const { hosts, cluster, silent = [] } = observed;
-	const unproven = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
+	const unverified = hosts.flatMap(({ member, unprovenSwitch, dataOf }) => {
 		if (unprovenSwitch === undefined)
 			return [];
 		const isOutdated = unprovenSwitch !== (cluster ?? dataOf)?.clusterId;
@@ -14473,11 +14512,11 @@ const planUnprovenSwitch = (observed) => {
 		return { member, isOutdated, reason: `${what}, and ended before it had verified the logins` };
 	});
 	const answers = cluster !== undefined || silent.some(({ reason }) => (0,status_answers/* authenticationRefusal */.dz)(reason));
-	if (unproven.length === 0 || !answers)
+	if (unverified.length === 0 || !answers)
 		return undefined;
 	return {
 		kind: 'ready',
-		stages: [{ kind: 'revert-authentication', items: unproven }],
+		stages: [{ kind: 'revert-authentication', items: unverified }],
 		summary: 'disable authentication, which an earlier run enabled but did not verify',
 		clusterId: cluster?.clusterId,
 		units: [],
@@ -14486,7 +14525,7 @@ const planUnprovenSwitch = (observed) => {
 const NO_USERS = { isOn: false, names: [], users: [], roles: [], withOtherPair: [] };
 const needsUserChecks = (desired, { cluster, users, usersUnread }) => (0,auth_users/* managesUsers */.F8)(desired) ||
 	users?.isOn === true ||
-	((0,auth_users/* hasNamelessClients */.lj)(desired) && (cluster === undefined || usersUnread !== undefined));
+	((0,auth_users/* hasClientsWithoutCn */.AU)(desired) && (cluster === undefined || usersUnread !== undefined));
 const withUsersLast = (step, observed) => {
 	const { plan, target } = step;
 	if (!needsUserChecks(target, observed) || plan.kind === 'blocked' || !target.isFinal)
@@ -14505,26 +14544,26 @@ const withUsersLast = (step, observed) => {
 };
 const withUsersWork = (plan, work, { cluster }) => {
 	const joined = (list) => work[list].length > 0 && { [list]: [...(plan[list] ?? []), ...work[list]] };
-	const said = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') };
+	const withRemarks = { ...plan, ...joined('notes'), ...joined('warnings'), ...joined('clientEffects') };
 	if (work.stages.length === 0)
-		return said;
+		return withRemarks;
 	const isNew = ({ kind }) => !plan.stages.some((own) => own.kind === kind);
 	return {
-		...said,
+		...withRemarks,
 		stages: [...plan.stages, ...work.stages.filter(isNew)],
 		...(plan.stages.length === 0
 			? { summary: `change ${(0,observed/* clusterNamed */.Q)(cluster?.clusterId)}: ${work.summary}`, brief: work.summary }
 			: { followedBy: [...(plan.followedBy ?? []), work.summary] }),
 	};
 };
-const FIRST_SOUND_RELEASE = '3.5.6';
+const FIRST_SAFE_RELEASE = '3.5.6';
 const planUsers = (desired, observed) => {
 	const seen = observed.users;
 	if (seen === undefined)
 		return refusalOfUnreadUsers(observed);
 	const authConfigs = (0,client_auth/* authConfigsOf */.PS)(desired, observed);
 	const endsOn = desired.authentication ?? seen.isOn;
-	const work = usersWorkOf(desired, observed, { seen, authConfigs });
+	const work = computeUsersWork(desired, observed, { seen, authConfigs });
 	const { changes, switches } = work;
 	// Between the stages of an upgrade, some members run an older release than the requested one.
 	const running = observed.cluster?.statuses?.map((status) => status.version) ?? [];
@@ -14534,13 +14573,13 @@ const planUsers = (desired, observed) => {
 	const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
 	const findings = [
 		...(hasWork ? (0,unmanaged/* containerFindings */.Cx)(observed) : []),
-		...(0,plan_findings/* when */.z)(hasWork && (endsOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SOUND_RELEASE], version), {
+		...(0,plan_findings/* when */.z)(hasWork && (endsOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SAFE_RELEASE], version), {
 			kind: 'release-before-users',
 			about: (0,plan/* aboutInput */.qj)('version'),
 			problem: `the members of etcd ${version} can end up with different data once authentication is on`,
-			next: `set version to ${FIRST_SOUND_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
+			next: `set version to ${FIRST_SAFE_RELEASE} or later${desired.stopAfter === undefined ? '' : ', without stop-after'}; the same run then sets up the users`,
 		}),
-		...missingProgramFindings(observed, work),
+		...missingBinaryFindings(observed, work),
 		...(0,client_auth/* lockOutFindings */.u0)(desired, auth),
 		...access.findings,
 	];
@@ -14565,7 +14604,7 @@ const planUsers = (desired, observed) => {
 		clientEffects: [...remarks.clientEffects, ...jwtEffects(auth)],
 	};
 };
-const missingProgramFindings = ({ hosts }, { switches = [], logins = [] }) => hosts.flatMap(({ member, offers, adopted, binaries }) => {
+const missingBinaryFindings = ({ hosts }, { switches = [], logins = [] }) => hosts.flatMap(({ member, offers, adopted, binaries }) => {
 	const hasTimer = switches.some((item) => item.member === member && item.isOn);
 	return (0,plan_findings/* withSubject */.t)((0,plan/* aboutMembers */.zp)(member), [
 		...(0,plan_findings/* when */.z)(hasTimer && offers?.lacks.includes('systemd-run'), {
@@ -14592,15 +14631,15 @@ const refusalOfUnreadUsers = (observed) => {
 		findings: denied.length > 0 ? denied : [unread],
 	});
 };
-const usersWorkOf = (desired, { hosts }, { seen, authConfigs }) => {
+const computeUsersWork = (desired, { hosts }, { seen, authConfigs }) => {
 	const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired;
 	const member = members[0].name;
-	const switchesOn = endsOn && !seen.isOn;
-	const changes = [...(switchesOn ? (0,client_auth/* neededUsers */.Uz)(desired, authConfigs) : []), ...users].flatMap((user) => {
-		const change = userChange(user, { seen, switchesOn, etcdUser });
+	const enablesAuth = endsOn && !seen.isOn;
+	const changes = [...(enablesAuth ? (0,client_auth/* neededUsers */.Uz)(desired, authConfigs) : []), ...users].flatMap((user) => {
+		const change = userChange(user, { seen, enablesAuth, etcdUser });
 		return change ? { member, ...change } : [];
 	});
-	const isOwed = (0,auth_users/* managesUsers */.F8)(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers);
+	const hasUnverifiedLogins = (0,auth_users/* managesUsers */.F8)(desired) && hosts.some(({ unprovenUsers }) => unprovenUsers);
 	const who = [...users.map(({ name }) => name), 'this action'].join(', ');
 	const reason = `${who}: each has its declared permissions, and no more`;
 	return {
@@ -14612,7 +14651,7 @@ const usersWorkOf = (desired, { hosts }, { seen, authConfigs }) => {
 				? `a timer on ${member} disables it again, unless all logins work`
 				: 'users and roles stay, and apply again when it is enabled',
 		}),
-		logins: endsOn && (switchesOn || changes.length > 0 || isOwed)
+		logins: endsOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
 			? members.map(({ name }) => ({ member: name, reason }))
 			: [],
 	};
@@ -14628,8 +14667,8 @@ const summariseUsersWork = ({ changes = [], switches = [] }) => {
 };
 const remarksOnUsers = (desired, { seen, authConfigs }) => {
 	const { users = [], authentication: endsOn = seen.isOn } = desired;
-	const switchesOn = endsOn && !seen.isOn;
-	const known = [auth_users/* ROOT */.Dl, ...(0,client_auth/* ownNames */.Dx)(desired, authConfigs), ...users.map(({ name }) => name)];
+	const enablesAuth = endsOn && !seen.isOn;
+	const known = [auth_users/* ROOT */.Dl, ...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs), ...users.map(({ name }) => name)];
 	const others = seen.names.filter((name) => !known.includes(name));
 	const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
 	const uncompared = withPassword.filter((name) => seen.names.includes(name));
@@ -14641,15 +14680,15 @@ const remarksOnUsers = (desired, { seen, authConfigs }) => {
 			...(0,plan_findings/* when */.z)(!endsOn && !seen.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
 		],
 		warnings: [
-			...(0,plan_findings/* when */.z)(switchesOn, 'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared'),
-			...(0,plan_findings/* when */.z)(switchesOn && authConfigs.some(({ readsNames }) => readsNames), 'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first'),
+			...(0,plan_findings/* when */.z)(enablesAuth, 'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared'),
+			...(0,plan_findings/* when */.z)(enablesAuth && authConfigs.some(({ readsNames }) => readsNames), 'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first'),
 			// etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
 			// is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
-			...(0,plan_findings/* when */.z)(switchesOn && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
-			...(0,plan_findings/* when */.z)(switchesOn && withPassword.length > 0, 'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first'),
+			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
+			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0, 'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first'),
 			...(0,plan_findings/* when */.z)(seen.isOn && !endsOn, 'without authentication, every client that can connect can read and write all keys'),
 		],
-		clientEffects: (0,plan_findings/* when */.z)(switchesOn, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
+		clientEffects: (0,plan_findings/* when */.z)(enablesAuth, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
 	};
 };
 const withoutComparedPasswords = (observed) => {
@@ -15062,7 +15101,7 @@ const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMem
 	.join();
 const withPathFacts = async (found) => {
 	const { desired, sites, observed } = found;
-	const hosts = (0,model/* pathQuestions */.j2)(desired, observed.hosts).map(async (questions, index) => {
+	const hosts = (0,model/* pathsToObserve */._T)(desired, observed.hosts).map(async (questions, index) => {
 		const [host, session] = [observed.hosts[index], sites[index]];
 		if (questions.length === 0)
 			return host;
@@ -15236,4 +15275,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'a45720e8c297c2072c7627c4a044d1cc9353de726d085a3a6b21ed6dbb1eee33') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');
