@@ -14,6 +14,8 @@ type Undo = () => Promise<unknown>
 interface LastingFault {
   /** True if the fault may hit all members instead of one. */
   readonly maySpread?: true
+  /** A host's firewall holds one rule, so two such faults cannot be combined. */
+  readonly usesFirewall?: true
   inject(cluster: Cluster, host: number): Promise<Undo>
 }
 
@@ -55,6 +57,7 @@ const LASTING_FAULTS: Readonly<Record<string, LastingFault>> = {
     },
   },
   'large-packets-dropped': {
+    usesFirewall: true,
     maySpread: true,
     inject: async (cluster, host) => {
       const undo = await withFirewall(cluster, host, 'drop-over', '1400')
@@ -66,6 +69,7 @@ const LASTING_FAULTS: Readonly<Record<string, LastingFault>> = {
     },
   },
   'new-peer-connections-dropped': {
+    usesFirewall: true,
     maySpread: true,
     inject: (cluster, host) => withFirewall(cluster, host, 'drop-new', peerPortOf(cluster)),
   },
@@ -103,9 +107,14 @@ export const chooseFaultPair = (
   members: readonly number[],
 ): readonly { readonly name: string; readonly hosts: readonly number[] }[] => {
   const names = Object.keys(LASTING_FAULTS)
-  const chosen = random.shuffled('lasting faults', names).slice(0, 2)
+  const usesFirewall = (name: string): boolean => LASTING_FAULTS[name]!.usesFirewall === true
+  const first = random.pick('first fault', names)
+  const second = random.pick(
+    'second fault',
+    names.filter((name) => name !== first && !(usesFirewall(name) && usesFirewall(first))),
+  )
   return names
-    .filter((name) => chosen.includes(name))
+    .filter((name) => name === first || name === second)
     .map((name) => {
       const hitsAll = LASTING_FAULTS[name]!.maySpread && random.share(`${name} spreads`) < 0.5
       return { name, hosts: hitsAll ? members : [random.pick(`${name} host`, members)] }
