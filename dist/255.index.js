@@ -4870,8 +4870,8 @@ const preloadDatabase = (site) => site
 ;// CONCATENATED MODULE: ./src/observe/snapshot-source.ts
 /*
  * Compares the member that gives a snapshot with the others, at any size. A member applies nothing while it
- * hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). So only one hashes at a time, no more are asked than
- * the answer needs, and the leader is asked last. The others hold the quorum meanwhile.
+ * hashes (cluster/status/divergence.ts, FAST_HASH_BYTES). So only one hashes at a time, no more are asked
+ * than the answer needs, and the leader is asked last. The others hold the quorum meanwhile.
  */
 
 
@@ -12375,7 +12375,7 @@ const lockedOutFindings = (situation, { isOn, users }, refusal) => {
 	const isOurs = situation.observed.hosts.every(({ adopted }) => !adopted);
 	const isRefused = etcdUser === undefined ? !mayAcceptMemberCertificates(situation, users) : refusal !== undefined;
 	const why = refusal
-		? `rejects the user ${etcdUser}: ${refusal.said}`
+		? `rejects the user ${etcdUser}: ${refusal.message}`
 		: 'has no user for the certificates of the members';
 	return (0,plan_findings/* when */.z)(isOn && isRefused, {
 		kind: 'authentication',
@@ -13175,4 +13175,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');

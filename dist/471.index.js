@@ -1430,7 +1430,7 @@ const authenticationRefusal = (text) => {
 	for (const [pattern, cause] of REFUSALS) {
 		const message = pattern.exec(text)?.[1];
 		if (message !== undefined)
-			return { said: message, cause };
+			return { message, cause };
 	}
 	return undefined;
 };
@@ -12705,7 +12705,13 @@ const parseService = (serviceName, text) => {
 		user,
 		group,
 		// A user that does not exist keeps its name, with which nothing can be run.
-		rights: { pid: 0, uid: uid ? Number(uid) : user, gid: gid ? Number(gid) : group, groups, container: '' },
+		privileges: {
+			pid: 0,
+			uid: uid ? Number(uid) : user,
+			gid: gid ? Number(gid) : group,
+			groups,
+			container: '',
+		},
 		...(born > 0 && { startedAt: born }),
 	};
 };
@@ -21044,7 +21050,7 @@ const probeRootAccess = async (run, endpoint) => {
 	const { argv, timeoutMs } = (0,_etcd_api_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .endpointHashKv */ .jd)(access, UNREACHABLE_REVISION);
 	const result = await run(argv, timeoutMs).catch(() => undefined);
 	const refusal = (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationRefusal */ .dz)(result?.stderr ?? '');
-	return refusal && `etcdserver: ${refusal.said}`;
+	return refusal && `etcdserver: ${refusal.message}`;
 };
 
 
@@ -22997,7 +23003,7 @@ const comparePasswords = async (ask, users, passwords) => {
 		const answer = answers[names.indexOf(user.name)];
 		const refusal = answer && answer.code !== 0 ? (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_2__/* .authenticationRefusal */ .dz)(answer.stderr) : undefined;
 		if (refusal?.cause === 'password')
-			return { ...user, password: refusal.said.endsWith('was given') ? 'none' : 'different' };
+			return { ...user, password: refusal.message.endsWith('was given') ? 'none' : 'different' };
 		outputOfCall(answer);
 		return { ...user, password: 'same' };
 	});
@@ -24941,7 +24947,7 @@ const authenticationFindings = ({ refused = [], silent = [] }, purpose = 'restar
 			{
 				kind: 'authentication',
 				about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_5__/* .aboutMembers */ .zp)(...members),
-				problem: `etcd's authentication is enabled and rejects ${who}: ${refusal.said}; it needs the role root to ${purpose}`,
+				problem: `etcd's authentication is enabled and rejects ${who}: ${refusal.message}; it needs the role root to ${purpose}`,
 				next: (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_0__/* .authenticationAdvice */ .jX)(refusal, user),
 			},
 		];
@@ -26151,12 +26157,15 @@ const asRunningEtcd = (examined) => {
 	const start = presentStart(examined);
 	const config = configTextAt(examined, configPath(start));
 	const { owner, running } = examined.etcd;
-	const { serviceName, rights } = examined.service;
+	const { serviceName, privileges } = examined.service;
 	const etcd = { ...start, ...(config && { config }), owner, serviceName };
 	const settings = (0,_etcd_unit_found_start_js__WEBPACK_IMPORTED_MODULE_2__/* .startSettings */ .Y_)(etcd);
 	const dataDir = settings.path('data-dir') || running?.dataDir || settings.dataDir;
 	const program = programOf(examined, 'theirs');
-	return { ...etcd, running: { process: running?.process ?? rights, program, dataDir, hasHostNetwork: true } };
+	return {
+		...etcd,
+		running: { process: running?.process ?? privileges, program, dataDir, hasHostNetwork: true },
+	};
 };
 const filesToCheckForAdopted = (examined, given) => {
 	const etcd = asRunningEtcd(examined);
@@ -29868,13 +29877,13 @@ const adviceOnImpersonation = ({ users = [], etcdUser }, { seen }, exposedUsers)
 	return steps.join('; then ');
 };
 const checkGatewayImpersonation = (desired, auth) => {
-	const { authConfigs, seen, endsOn, changes } = auth;
+	const { authConfigs, seen, willBeOn, changes } = auth;
 	const { users = [], certificates } = desired;
 	const isUser = (name) => (0,client_auth/* deployUserNames */.dv)(desired, authConfigs).includes(name) ||
 		users.some((user) => user.name === name) ||
 		seen.users.some((user) => user.name === name && user.roles.length > 0);
-	const exposing = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName));
-	const plainAt = exposing.flatMap((authConfig) => authConfig.plainAt);
+	const exposing = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser));
+	const plainAddresses = exposing.flatMap((authConfig) => authConfig.plainAddresses);
 	// A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
 	const nonRootPasswordUsers = users
 		.filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
@@ -29883,14 +29892,14 @@ const checkGatewayImpersonation = (desired, auth) => {
 		seen.users.some((user) => user.name === name && user.roles.includes(auth_users/* ROOT */.Dl));
 	const issued = (certificates.clients ?? []).filter(({ name, usesPassword }) => usesPassword && !hasRoot(name));
 	const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || issued.length > 0;
-	const isPlainOnNetwork = !plainAt.every(addresses/* isLoopbackAddress */.Ow);
+	const isPlainOnNetwork = !plainAddresses.every(addresses/* isLoopbackAddress */.Ow);
 	const who = [
 		...(0,findings/* when */.z)(hasClientsWithoutCn, 'has a certificate without a name (CN), as clients with a password do'),
-		...(0,findings/* when */.z)(plainAt.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
+		...(0,findings/* when */.z)(plainAddresses.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
 	];
 	if (exposing.length === 0 || who.length === 0)
 		return { findings: [], warnings: [] };
-	const exposedUsers = [...new Set(exposing.map(({ servedName }) => servedName))];
+	const exposedUsers = [...new Set(exposing.map(({ gatewayUser }) => gatewayUser))];
 	const problem = `whoever ${who.join(', or ')}, can act as the members' user ${exposedUsers.map(auth_users/* showName */.$i).join(', ')} without any password, because etcd's JSON gateway lends it that name`;
 	const next = adviceOnImpersonation(desired, auth, exposedUsers);
 	if (seen.isOn && issued.length > 0) {
@@ -29926,7 +29935,7 @@ const checkClientAccess = (desired, auth) => {
 	const { findings, warnings } = checkGatewayImpersonation(desired, auth);
 	return { findings, warnings: [...warnings, ...missingUserWarnings(desired, auth)] };
 };
-const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
+const missingUserWarnings = (desired, { authConfigs, seen, willBeOn }) => {
 	const { users = [], certificates } = desired;
 	const known = [
 		auth_users/* ROOT */.Dl,
@@ -29934,9 +29943,9 @@ const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
 		...users.map(({ name }) => name),
 		...seen.names,
 	];
-	const missing = (certificates.clients ?? []).filter(({ name }) => endsOn && !known.includes(name));
-	const readsNames = authConfigs.some((authConfig) => authConfig.readsNames);
-	const byCertificate = missing.filter(({ usesPassword }) => readsNames && !usesPassword);
+	const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !known.includes(name));
+	const acceptsCnLogin = authConfigs.some((authConfig) => authConfig.acceptsCnLogin);
+	const byCertificate = missing.filter(({ usesPassword }) => acceptsCnLogin && !usesPassword);
 	const byPassword = missing.filter((client) => !byCertificate.includes(client));
 	const problem = (clients) => `client-certificates has ${clients.map(({ name }) => name).join(', ')}, but etcd has no such user`;
 	return [
@@ -29983,9 +29992,9 @@ const missingUserWarnings = (desired, { authConfigs, seen, endsOn }) => {
 const hasCertificateLogin = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(flags, 'client-cert-auth') || 'false');
 const servesGateway = (flags) => (0,_etcd_flags_catalogue_js__WEBPACK_IMPORTED_MODULE_2__/* .isOnValue */ .lS)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(flags, 'enable-grpc-gateway') || 'true');
 const authConfigOfRunningMember = (member, name, flags) => {
-	const readsNames = flags === undefined || hasCertificateLogin(flags);
-	const servedName = readsNames && servesGateway(flags ?? []) ? name : '';
-	return { member, readsNames, ownName: '', servedName, plainAt: [], isNew: false };
+	const acceptsCnLogin = flags === undefined || hasCertificateLogin(flags);
+	const gatewayUser = acceptsCnLogin && servesGateway(flags ?? []) ? name : '';
+	return { member, acceptsCnLogin, etcdctlUser: '', gatewayUser, plainAddresses: [], isNew: false };
 };
 const effectiveFlags = (host) => host.environment?.process
 	? ((0,_etcd_settings_settings_js__WEBPACK_IMPORTED_MODULE_5__/* .serviceSettings */ .xw)(host)?.known ?? [])
@@ -29996,27 +30005,27 @@ const authConfigsOf = (desired, observed) => desired.members.map((member) => {
 	const isForeign = adopted !== undefined || host.runBy !== undefined;
 	const flags = isForeign ? effectiveFlags(host) : (0,_etcd_flags_flags_js__WEBPACK_IMPORTED_MODULE_3__/* .memberFlags */ .mR)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .desiredFor */ .ER)(desired, member), member);
 	const checksCommonNames = !adopted || hasCertificateLogin(flags);
-	const readsNames = member.clientUrl.startsWith('https:') && checksCommonNames;
+	const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames;
 	const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`];
 	// In a forecast, a certificate that is yet to be issued has `names`. An adopted member's certificate
 	// keeps its subject when it is renewed, and has `subject` if it is the member's first.
 	const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData);
-	const isKnown = readsNames && (isNew || !observed.users?.withOtherPair.includes(member.name));
+	const isKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name));
 	const nameIn = (one) => isNew || (one && 'subject' in one)
 		? (0,_etcd_settings_peer_names_js__WEBPACK_IMPORTED_MODULE_9__/* .commonNameIn */ .cp)(desired.certificates.subject)
 		: (0,_cluster_auth_access_js__WEBPACK_IMPORTED_MODULE_0__/* .commonNameOf */ .K)(one?.text ?? '');
 	return {
 		member: member.name,
-		readsNames,
-		ownName: isKnown ? nameIn(file) : '',
-		servedName: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
-		plainAt: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isPlain, address)),
+		acceptsCnLogin,
+		etcdctlUser: isKnown ? nameIn(file) : '',
+		gatewayUser: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
+		plainAddresses: (0,_etcd_settings_in_force_js__WEBPACK_IMPORTED_MODULE_4__/* .socketsOf */ .mg)(flags, 'listen-client-urls').flatMap(({ isPlain, address }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isPlain, address)),
 		isNew,
 		usesJwt: /^jwt\b/.test((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_7__/* .lastFlag */ .p3)(effectiveFlags(host), 'auth-token') ?? ''),
 	};
 });
 const deployUserNames = ({ etcdUser }, authConfigs) => etcdUser === undefined
-	? [...new Set(authConfigs.map(({ ownName }) => ownName).filter(Boolean))]
+	? [...new Set(authConfigs.map(({ etcdctlUser }) => etcdctlUser).filter(Boolean))]
 	: [etcdUser];
 const neededUsers = (desired, authConfigs) => {
 	const { users = [], etcdUser } = desired;
@@ -30034,23 +30043,23 @@ const neededUsers = (desired, authConfigs) => {
 	}));
 };
 const lockOutFindings = (desired, auth) => {
-	const { authConfigs, seen, endsOn, changes } = auth;
+	const { authConfigs, seen, willBeOn, changes } = auth;
 	const { users = [], etcdUser } = desired;
 	const deployUsers = deployUserNames(desired, authConfigs);
 	const membersWith = (test) => authConfigs.filter(test).map(({ member }) => member);
 	const [withoutEtcdctlUser, withoutCertificateLogin] = [
-		membersWith(({ ownName }) => ownName === ''),
-		membersWith((authConfig) => !authConfig.readsNames),
+		membersWith(({ etcdctlUser }) => etcdctlUser === ''),
+		membersWith((authConfig) => !authConfig.acceptsCnLogin),
 	];
 	const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name);
 	return [
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willBeOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
 			kind: 'no-login-of-action',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutEtcdctlUser),
 			problem: 'would not identify this action by a certificate, so authentication would lock it out',
 			next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
 		}),
-		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(endsOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
+		...(0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(willBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
 			kind: 'certificates-name-nobody',
 			about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(...withoutCertificateLogin),
 			problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
@@ -30072,17 +30081,17 @@ const lockOutFindings = (desired, auth) => {
 		...(seen.isOn && etcdUser === undefined ? newNameFindings(authConfigs, seen) : []),
 	];
 };
-const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, ownName, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === ownName && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl)), {
+const newNameFindings = (authConfigs, { users }) => authConfigs.flatMap(({ member, etcdctlUser, isNew }) => (0,_findings_js__WEBPACK_IMPORTED_MODULE_10__/* .when */ .z)(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .ROOT */ .Dl)), {
 	kind: 'new-name-without-root',
 	about: (0,_plan_js__WEBPACK_IMPORTED_MODULE_6__/* .aboutMembers */ .zp)(member),
-	...(ownName === ''
+	...(etcdctlUser === ''
 		? {
 			problem: 'would get a certificate without a common name (CN), so this action would be locked out',
 			next: 'keep the CN in certificate-subject, or set etcd-user and etcd-password',
 		}
 		: {
-			problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .showName */ .$i)(ownName)}, which is not an etcd user with the role root, so this action would be locked out`,
-			next: `first deploy with the earlier certificate-subject, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .showName */ .$i)(ownName)}: { root: true } in users`,
+			problem: `would get a certificate for ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .showName */ .$i)(etcdctlUser)}, which is not an etcd user with the role root, so this action would be locked out`,
+			next: `first deploy with the earlier certificate-subject, and with ${(0,_cluster_auth_users_js__WEBPACK_IMPORTED_MODULE_1__/* .showName */ .$i)(etcdctlUser)}: { root: true } in users`,
 		}),
 }));
 
@@ -36058,10 +36067,10 @@ const readClientAccess = async ({ certificates: { clients = [] } }, ask, readAut
 		if (clients.length === 0 || !(await (0,observe_users/* queryIsEnabled */.Q$)(ask)))
 			return undefined;
 		const authConfigs = await readAuthConfigs();
-		const names = [...authConfigs.map(({ servedName }) => servedName), ...clients.map(({ name }) => name)];
+		const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)];
 		const accounts = await (0,observe_users/* queryAccounts */.bY)(ask, [...new Set(names)].filter(Boolean));
 		const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] };
-		return { authConfigs, seen, endsOn: true, changes: [] };
+		return { authConfigs, seen, willBeOn: true, changes: [] };
 	}
 	catch (error) {
 		return { unread: (0,failure/* errorClause */.Y7)(error) };
@@ -42254,4 +42263,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -14470,8 +14470,8 @@ const userChange = (user, context) => {
 
 
 const CLOSE_WATCHES = 'to close them, run the restart operation after this deploy';
-const openWatchWarnings = ({ users = [] }, { seen, endsOn }) => {
-	if (!endsOn)
+const openWatchWarnings = ({ users = [] }, { seen, willBeOn }) => {
+	if (!willBeOn)
 		return [];
 	if (!seen.isOn)
 		return [
@@ -14480,7 +14480,7 @@ const openWatchWarnings = ({ users = [] }, { seen, endsOn }) => {
 	const names = users.filter((user) => losesReadAccess(user, seen)).map(({ name }) => name);
 	return (0,plan_findings/* when */.z)(names.length > 0, `read access is revoked from ${names.join(', ')}, but watches that are already open keep receiving new values; ${CLOSE_WATCHES}`);
 };
-const jwtEffects = ({ authConfigs, seen, endsOn, changes }) => (0,plan_findings/* when */.z)(seen.isOn && endsOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt), 'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"');
+const jwtEffects = ({ authConfigs, seen, willBeOn, changes }) => (0,plan_findings/* when */.z)(seen.isOn && willBeOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt), 'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"');
 
 ;// CONCATENATED MODULE: ./src/plan/users/plan-users.ts
 
@@ -14562,18 +14562,18 @@ const planUsers = (desired, observed) => {
 	if (seen === undefined)
 		return refusalOfUnreadUsers(observed);
 	const authConfigs = (0,client_auth/* authConfigsOf */.PS)(desired, observed);
-	const endsOn = desired.authentication ?? seen.isOn;
+	const willBeOn = desired.authentication ?? seen.isOn;
 	const work = computeUsersWork(desired, observed, { seen, authConfigs });
 	const { changes, switches } = work;
 	// Between the stages of an upgrade, some members run an older release than the requested one.
 	const running = observed.cluster?.statuses?.map((status) => status.version) ?? [];
 	const version = (0,cluster_version/* lowestVersion */.fN)([desired.release.version, ...running]);
 	const hasWork = changes.length + switches.length > 0;
-	const auth = { authConfigs, seen, endsOn, changes };
+	const auth = { authConfigs, seen, willBeOn, changes };
 	const access = (0,client_access/* checkClientAccess */.W)(desired, auth);
 	const findings = [
 		...(hasWork ? (0,unmanaged/* containerFindings */.Cx)(observed) : []),
-		...(0,plan_findings/* when */.z)(hasWork && (endsOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SAFE_RELEASE], version), {
+		...(0,plan_findings/* when */.z)(hasWork && (willBeOn || changes.length > 0) && (0,cluster_version/* isDowngrade */.qk)([FIRST_SAFE_RELEASE], version), {
 			kind: 'release-before-users',
 			about: (0,plan/* aboutInput */.qj)('version'),
 			problem: `the members of etcd ${version} can end up with different data once authentication is on`,
@@ -14632,9 +14632,9 @@ const refusalOfUnreadUsers = (observed) => {
 	});
 };
 const computeUsersWork = (desired, { hosts }, { seen, authConfigs }) => {
-	const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired;
+	const { users = [], authentication: willBeOn = seen.isOn, etcdUser, members } = desired;
 	const member = members[0].name;
-	const enablesAuth = endsOn && !seen.isOn;
+	const enablesAuth = willBeOn && !seen.isOn;
 	const changes = [...(enablesAuth ? (0,client_auth/* neededUsers */.Uz)(desired, authConfigs) : []), ...users].flatMap((user) => {
 		const change = userChange(user, { seen, enablesAuth, etcdUser });
 		return change ? { member, ...change } : [];
@@ -14644,14 +14644,14 @@ const computeUsersWork = (desired, { hosts }, { seen, authConfigs }) => {
 	const reason = `${who}: each has its declared permissions, and no more`;
 	return {
 		changes,
-		switches: (0,plan_findings/* when */.z)(endsOn !== seen.isOn, {
+		switches: (0,plan_findings/* when */.z)(willBeOn !== seen.isOn, {
 			member,
-			isOn: endsOn,
-			reason: endsOn
+			isOn: willBeOn,
+			reason: willBeOn
 				? `a timer on ${member} disables it again, unless all logins work`
 				: 'users and roles stay, and apply again when it is enabled',
 		}),
-		logins: endsOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
+		logins: willBeOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
 			? members.map(({ name }) => ({ member: name, reason }))
 			: [],
 	};
@@ -14666,8 +14666,8 @@ const summariseUsersWork = ({ changes = [], switches = [] }) => {
 	return parts.join(', ') || 'test the logins, which an earlier run did not verify';
 };
 const remarksOnUsers = (desired, { seen, authConfigs }) => {
-	const { users = [], authentication: endsOn = seen.isOn } = desired;
-	const enablesAuth = endsOn && !seen.isOn;
+	const { users = [], authentication: willBeOn = seen.isOn } = desired;
+	const enablesAuth = willBeOn && !seen.isOn;
 	const known = [auth_users/* ROOT */.Dl, ...(0,client_auth/* deployUserNames */.dv)(desired, authConfigs), ...users.map(({ name }) => name)];
 	const others = seen.names.filter((name) => !known.includes(name));
 	const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
@@ -14676,17 +14676,17 @@ const remarksOnUsers = (desired, { seen, authConfigs }) => {
 	return {
 		notes: [
 			...(0,plan_findings/* when */.z)((0,auth_users/* managesUsers */.F8)(desired) && others.length > 0, `users that are not in the input users are left as they are: ${listed}`),
-			...(0,plan_findings/* when */.z)(!endsOn && !seen.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
-			...(0,plan_findings/* when */.z)(!endsOn && !seen.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
+			...(0,plan_findings/* when */.z)(!willBeOn && !seen.isOn && users.length > 0, 'authentication is off, so users restrict nobody until authentication is set to true'),
+			...(0,plan_findings/* when */.z)(!willBeOn && !seen.isOn && uncompared.length > 0, `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`),
 		],
 		warnings: [
 			...(0,plan_findings/* when */.z)(enablesAuth, 'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared'),
-			...(0,plan_findings/* when */.z)(enablesAuth && authConfigs.some(({ readsNames }) => readsNames), 'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first'),
+			...(0,plan_findings/* when */.z)(enablesAuth && authConfigs.some(({ acceptsCnLogin }) => acceptsCnLogin), 'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first'),
 			// etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
 			// is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
-			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
+			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0 && authConfigs.some(({ acceptsCnLogin }) => acceptsCnLogin), 'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first'),
 			...(0,plan_findings/* when */.z)(enablesAuth && withPassword.length > 0, 'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first'),
-			...(0,plan_findings/* when */.z)(seen.isOn && !endsOn, 'without authentication, every client that can connect can read and write all keys'),
+			...(0,plan_findings/* when */.z)(seen.isOn && !willBeOn, 'without authentication, every client that can connect can read and write all keys'),
 		],
 		clientEffects: (0,plan_findings/* when */.z)(enablesAuth, 'once authentication is enabled, only users are served; a client with a password must log in, and a call that is under way may fail once'),
 	};
@@ -15128,8 +15128,8 @@ const examineMemberOnHost = async (run, session, member, etcd) => {
 	if (service === undefined || (0,old_unit/* staysOurs */.Uu)(run.inputs.desired, service))
 		return named(etcd);
 	const read = async (before, wanted) => {
-		const rights = etcd.running?.process ?? service.rights;
-		const files = wanted.length === 0 ? [] : await (0,find_etcds/* checkMemberFiles */.CM)(session, rights, wanted, serviceName);
+		const privileges = etcd.running?.process ?? service.privileges;
+		const files = wanted.length === 0 ? [] : await (0,find_etcds/* checkMemberFiles */.CM)(session, privileges, wanted, serviceName);
 		return { ...before, files: [...before.files, ...files] };
 	};
 	// With `layout: own` the inputs say where the files must go, and not where they are.
@@ -15275,4 +15275,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'deb3b90e06c8b37f7fc6c7acddc14a0f389cfc948def9e6275ff94fbdead1bab') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -39,13 +39,13 @@ describe('etcd authentication errors', () => {
   ])('are not found in: %s', (text) => expect(authenticationRefusal(text)).toBeUndefined())
 
   it.each(['no-user', 'no-name', 'password'] as const)('link to the lost-password guide for %s', (cause) =>
-    expect(authenticationAdvice({ cause, said: '' }, 'etcd')).toContain(
+    expect(authenticationAdvice({ cause, message: '' }, 'etcd')).toContain(
       'docs/authentication.md#a-lost-password',
     ),
   )
 
   it('come with commands that can be copied, whatever the user name is', () => {
-    const next = (user: string): string => authenticationAdvice({ cause: 'no-user', said: '' }, user)
+    const next = (user: string): string => authenticationAdvice({ cause: 'no-user', message: '' }, user)
     expect(next('etcd')).toContain('etcdctl user add etcd --no-password; etcdctl user grant-role etcd root')
     expect(next("o'hara & co")).toContain("etcdctl user add 'o'\\''hara & co' --no-password")
     expect(next('')).toContain('common name (CN)')

@@ -233,7 +233,7 @@ export interface DiscoveredService {
   readonly environment: EnvironmentFact
   readonly user: string
   readonly group: string
-  readonly rights: EtcdProcess
+  readonly privileges: EtcdProcess
   /** The start of its process in epoch seconds; absent if none runs. */
   readonly startedAt?: number
 }

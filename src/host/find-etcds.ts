@@ -176,7 +176,13 @@ export const parseService = (serviceName: string, text: string): DiscoveredServi
     user,
     group,
     // A user that does not exist keeps its name, with which nothing can be run.
-    rights: { pid: 0, uid: uid ? Number(uid) : user, gid: gid ? Number(gid) : group, groups, container: '' },
+    privileges: {
+      pid: 0,
+      uid: uid ? Number(uid) : user,
+      gid: gid ? Number(gid) : group,
+      groups,
+      container: '',
+    },
     ...(born > 0 && { startedAt: born }),
   }
 }

@@ -143,5 +143,5 @@ export const probeRootAccess = async (run: RunEtcdctl, endpoint: string): Promis
   const { argv, timeoutMs } = endpointHashKv(access, UNREACHABLE_REVISION)
   const result = await run(argv, timeoutMs).catch(() => undefined)
   const refusal = authenticationRefusal(result?.stderr ?? '')
-  return refusal && `etcdserver: ${refusal.said}`
+  return refusal && `etcdserver: ${refusal.message}`
 }

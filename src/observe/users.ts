@@ -235,7 +235,7 @@ const comparePasswords = async (
     const answer = answers[names.indexOf(user.name)]
     const refusal = answer && answer.code !== 0 ? authenticationRefusal(answer.stderr) : undefined
     if (refusal?.cause === 'password')
-      return { ...user, password: refusal.said.endsWith('was given') ? 'none' : 'different' }
+      return { ...user, password: refusal.message.endsWith('was given') ? 'none' : 'different' }
     outputOfCall(answer)
     return { ...user, password: 'same' }
   })

@@ -12,7 +12,7 @@ interface ReplayData {
   readonly [name: string]: unknown
 }
 
-/** Raise this if an internal field changes its name or meaning, and convert older data in `factsOf`. */
+/** Raise this if an internal field changes its name or meaning, and convert older data in `parseRecorded`. */
 const REPLAY_DATA_VERSION = 1
 
 /** Moves the internal fields into `replayData`. Call it after redaction, which depends on a field's path. */

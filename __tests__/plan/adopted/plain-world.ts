@@ -94,9 +94,9 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
     pem: texts[file.path] ?? '',
     stat,
   })
-  const rights = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
+  const privileges = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
   const running = {
-    process: rights,
+    process: privileges,
     program: '/usr/bin/etcd',
     dataDir: '/var/lib/etcd',
     hasHostNetwork: true,
@@ -104,7 +104,7 @@ const hostOf = (member: Member, made: Made, memberId: string): HostObserved => {
   const units = [{ path: '/etc/systemd/system/etcd.service', unitText }]
   const unread = {
     etcd: { owner: 'etcd.service', argv, running },
-    service: { serviceName: 'etcd', units, environment, user: 'etcd', group: 'etcd', rights },
+    service: { serviceName: 'etcd', units, environment, user: 'etcd', group: 'etcd', privileges },
     files: [],
   }
   const configs = wantedConfigs(unread).map(read)

@@ -62,7 +62,7 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
   const { line = LINE, started = line, added = '', dropIn, config = '', installed = RUNS } = made
   const host = runningHost(member)
   const argv = parseExecStart(dropIn ?? `[Service]\nExecStart=${started}\n`)!
-  const rights = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
+  const privileges = { pid: 0, uid: 9, gid: 9, groups: '', container: '' }
   const environment = { given: rows('file', [...TLS, added]), process: rows('process', TLS) }
   const units = [
     { path: '/usr/lib/systemd/system/kv.service', unitText: `[Service]\nExecStart=${line}\n` },
@@ -82,10 +82,10 @@ const adoptedHost = (member: Member, made: Service): HostObserved => {
     pem: texts[file.path] ?? '',
     stat,
   })
-  const running = { process: rights, program: argv[0]!, dataDir: '/srv/kv', hasHostNetwork: true }
+  const running = { process: privileges, program: argv[0]!, dataDir: '/srv/kv', hasHostNetwork: true }
   const unread = {
     etcd: { owner: 'kv.service', argv, ...(!made.isStopped && { running }) },
-    service: { serviceName: 'kv', units, environment, user: 'kv', group: 'kv', rights },
+    service: { serviceName: 'kv', units, environment, user: 'kv', group: 'kv', privileges },
     files: [],
   }
   const configs = wantedConfigs(unread).map(read)

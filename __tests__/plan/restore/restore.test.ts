@@ -131,7 +131,7 @@ describe('the plan of a restore', () => {
       expect(plan).toMatchObject({ warnings: said.map((words) => expect.stringContaining(words)) })
     })
 
-    const wrong = { said: 'authentication failed', cause: 'password' } as const
+    const wrong = { message: 'authentication failed', cause: 'password' } as const
     it.each([
       ["no user for the certificate's CN", undefined, undefined, ['authentication']],
       ['a user with the given password', 'root', undefined, []],

@@ -223,13 +223,13 @@ const withAdoptedLayout = (facts: HostObserved, host: Host, member: Member): Hos
     { path: unitPath, unitText: host.unit },
     ...(dropIn === '' ? [] : [{ path: `${unitPath}.d/zz-etcd-deploy.conf`, unitText: dropIn }]),
   ]
-  const rights = { pid: 0, uid: 0, gid: 0, groups: '', container: '' }
+  const privileges = { pid: 0, uid: 0, gid: 0, groups: '', container: '' }
   const argv = parseExecStart(`${host.unit}\n${dropIn}`)!
-  const running = { process: rights, program: argv[0]!, dataDir: '/var/lib/etcd', hasHostNetwork: true }
+  const running = { process: privileges, program: argv[0]!, dataDir: '/var/lib/etcd', hasHostNetwork: true }
   const environment = { given: [], ...(isRunning(host) && { process: [] }) }
   const unread = {
     etcd: { owner: 'etcd.service', argv, ...(isRunning(host) && { running }) },
-    service: { serviceName: 'etcd', units, environment, user: 'root', group: 'root', rights },
+    service: { serviceName: 'etcd', units, environment, user: 'root', group: 'root', privileges },
     files: [],
   }
   const examined = { ...unread, files: filesToCheckForAdopted(unread, {}).map(read) }

@@ -40,7 +40,7 @@ export interface MemberEvidence extends Pick<MemberHistory, 'member' | 'version'
   readonly latencyMs?: number | undefined
 }
 
-/** How the audit entries that later runs read begin. Hosts have stored these texts, so they must not change. */
+/** The prefixes of audit entries that later runs read. Hosts have stored them, so they must not change. */
 export const ROLLOUT_ENTRY = 'rolled, serves'
 export const RESTARTED_ENTRY = 'restarted, and healthy again'
 export const BOOTSTRAPPED_ENTRY = 'started as a member of a new cluster,'

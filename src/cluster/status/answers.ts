@@ -146,7 +146,7 @@ export interface Expectations {
 /** A call that etcd's own authentication refused. */
 export interface AuthenticationRefusal {
   /** etcd's error message, such as "permission denied". */
-  readonly said: string
+  readonly message: string
   /**
    * The cause:
    * - `no-user`: no user has the certificate's name.
@@ -181,7 +181,7 @@ const REFUSALS: readonly (readonly [RegExp, AuthenticationRefusal['cause']])[] =
 export const authenticationRefusal = (text: string): AuthenticationRefusal | undefined => {
   for (const [pattern, cause] of REFUSALS) {
     const message = pattern.exec(text)?.[1]
-    if (message !== undefined) return { said: message, cause }
+    if (message !== undefined) return { message, cause }
   }
   return undefined
 }

@@ -36,7 +36,7 @@ export const authenticationFindings = (
       {
         kind: 'authentication',
         about: aboutMembers(...members),
-        problem: `etcd's authentication is enabled and rejects ${who}: ${refusal.said}; it needs the role root to ${purpose}`,
+        problem: `etcd's authentication is enabled and rejects ${who}: ${refusal.message}; it needs the role root to ${purpose}`,
         next: authenticationAdvice(refusal, user),
       },
     ]

@@ -145,12 +145,15 @@ export const asRunningEtcd = (examined: Examined) => {
   const start = presentStart(examined)
   const config = configTextAt(examined, configPath(start))
   const { owner, running } = examined.etcd
-  const { serviceName, rights } = examined.service
+  const { serviceName, privileges } = examined.service
   const etcd = { ...start, ...(config && { config }), owner, serviceName }
   const settings = startSettings(etcd)!
   const dataDir = settings.path('data-dir') || running?.dataDir || settings.dataDir
   const program = programOf(examined, 'theirs')
-  return { ...etcd, running: { process: running?.process ?? rights, program, dataDir, hasHostNetwork: true } }
+  return {
+    ...etcd,
+    running: { process: running?.process ?? privileges, program, dataDir, hasHostNetwork: true },
+  }
 }
 
 /** Returns the binaries and TLS files that must be checked before `describeAdopted`. */

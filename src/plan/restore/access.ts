@@ -92,7 +92,7 @@ export const lockedOutFindings = (
   const isRefused =
     etcdUser === undefined ? !mayAcceptMemberCertificates(situation, users) : refusal !== undefined
   const why = refusal
-    ? `rejects the user ${etcdUser}: ${refusal.said}`
+    ? `rejects the user ${etcdUser}: ${refusal.message}`
     : 'has no user for the certificates of the members'
   return when(isOn && isRefused, {
     kind: 'authentication',

@@ -17,7 +17,7 @@ export const checkClientAccess = (
 
 const missingUserWarnings = (
   desired: Desired,
-  { authConfigs, seen, endsOn }: ClusterAuth,
+  { authConfigs, seen, willBeOn }: ClusterAuth,
 ): readonly string[] => {
   const { users = [], certificates } = desired
   const known = [
@@ -26,9 +26,9 @@ const missingUserWarnings = (
     ...users.map(({ name }) => name),
     ...seen.names,
   ]
-  const missing = (certificates.clients ?? []).filter(({ name }) => endsOn && !known.includes(name))
-  const readsNames = authConfigs.some((authConfig) => authConfig.readsNames)
-  const byCertificate = missing.filter(({ usesPassword }) => readsNames && !usesPassword)
+  const missing = (certificates.clients ?? []).filter(({ name }) => willBeOn && !known.includes(name))
+  const acceptsCnLogin = authConfigs.some((authConfig) => authConfig.acceptsCnLogin)
+  const byCertificate = missing.filter(({ usesPassword }) => acceptsCnLogin && !usesPassword)
   const byPassword = missing.filter((client) => !byCertificate.includes(client))
   const problem = (clients: typeof missing): string =>
     `client-certificates has ${clients.map(({ name }) => name).join(', ')}, but etcd has no such user`

@@ -19,13 +19,13 @@ import type { WantedUser } from './difference.js'
 export interface ClientAuthConfig {
   readonly member: string
   /** The member is queried over TLS, and is known to take a certificate's common name (CN) as the user. */
-  readonly readsNames: boolean
+  readonly acceptsCnLogin: boolean
   /** The user that etcdctl on the member's host logs in as without a password. Empty if none or unknown. */
-  readonly ownName: string
+  readonly etcdctlUser: string
   /** The CN that the JSON gateway presents to the member. Empty if the gateway is off or CNs are ignored. */
-  readonly servedName: string
+  readonly gatewayUser: string
   /** The addresses at which the member serves clients without TLS. */
-  readonly plainAt: readonly string[]
+  readonly plainAddresses: readonly string[]
   /** The user names come from a certificate that this run has yet to issue. */
   readonly isNew: boolean
   /** The member issues JWT tokens to clients with a password. */
@@ -47,9 +47,9 @@ export const authConfigOfRunningMember = (
   name: string,
   flags?: readonly EtcdFlag[],
 ): ClientAuthConfig => {
-  const readsNames = flags === undefined || hasCertificateLogin(flags)
-  const servedName = readsNames && servesGateway(flags ?? []) ? name : ''
-  return { member, readsNames, ownName: '', servedName, plainAt: [], isNew: false }
+  const acceptsCnLogin = flags === undefined || hasCertificateLogin(flags)
+  const gatewayUser = acceptsCnLogin && servesGateway(flags ?? []) ? name : ''
+  return { member, acceptsCnLogin, etcdctlUser: '', gatewayUser, plainAddresses: [], isNew: false }
 }
 
 /** The forecast of a restarted process has no environment, so the variables of its unit are used. */
@@ -66,22 +66,22 @@ export const authConfigsOf = (desired: Desired, observed: Observed): readonly Cl
     const isForeign = adopted !== undefined || host.runBy !== undefined
     const flags = isForeign ? effectiveFlags(host) : memberFlags(desiredFor(desired, member), member)
     const checksCommonNames = !adopted || hasCertificateLogin(flags)
-    const readsNames = member.clientUrl.startsWith('https:') && checksCommonNames
+    const acceptsCnLogin = member.clientUrl.startsWith('https:') && checksCommonNames
     const file = files[`${adopted?.layout.adopted?.clientPair ?? 'server'}Certificate`]
     // In a forecast, a certificate that is yet to be issued has `names`. An adopted member's certificate
     // keeps its subject when it is renewed, and has `subject` if it is the member's first.
     const isNew = !isForeign && (file === undefined || 'names' in file || !host.hasMemberData)
-    const isKnown = readsNames && (isNew || !observed.users?.withOtherPair.includes(member.name))
+    const isKnown = acceptsCnLogin && (isNew || !observed.users?.withOtherPair.includes(member.name))
     const nameIn = (one: typeof file): string =>
       isNew || (one && 'subject' in one)
         ? commonNameIn(desired.certificates.subject)
         : commonNameOf(one?.text ?? '')
     return {
       member: member.name,
-      readsNames,
-      ownName: isKnown ? nameIn(file) : '',
-      servedName: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
-      plainAt: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
+      acceptsCnLogin,
+      etcdctlUser: isKnown ? nameIn(file) : '',
+      gatewayUser: checksCommonNames && servesGateway(flags) ? nameIn(files.serverCertificate) : '',
+      plainAddresses: socketsOf(flags, 'listen-client-urls').flatMap(({ isPlain, address }) =>
         when(isPlain, address),
       ),
       isNew,
@@ -95,7 +95,7 @@ export const deployUserNames = (
   authConfigs: readonly ClientAuthConfig[],
 ): readonly string[] =>
   etcdUser === undefined
-    ? [...new Set(authConfigs.map(({ ownName }) => ownName).filter(Boolean))]
+    ? [...new Set(authConfigs.map(({ etcdctlUser }) => etcdctlUser).filter(Boolean))]
     : [etcdUser]
 
 /** Returns the users that are needed to enable authentication, besides the declared ones. */
@@ -122,30 +122,30 @@ export interface ClusterAuth {
   readonly authConfigs: readonly ClientAuthConfig[]
   readonly seen: UsersSeen
   /** Authentication is on at the end of the run. */
-  readonly endsOn: boolean
+  readonly willBeOn: boolean
   readonly changes: readonly UserChange[]
 }
 
 /** Reports whatever would lock out the action, or a declared user. */
 export const lockOutFindings = (desired: Desired, auth: ClusterAuth): readonly Finding[] => {
-  const { authConfigs, seen, endsOn, changes } = auth
+  const { authConfigs, seen, willBeOn, changes } = auth
   const { users = [], etcdUser } = desired
   const deployUsers = deployUserNames(desired, authConfigs)
   const membersWith = (test: (authConfig: ClientAuthConfig) => boolean) =>
     authConfigs.filter(test).map(({ member }) => member)
   const [withoutEtcdctlUser, withoutCertificateLogin] = [
-    membersWith(({ ownName }) => ownName === ''),
-    membersWith((authConfig) => !authConfig.readsNames),
+    membersWith(({ etcdctlUser }) => etcdctlUser === ''),
+    membersWith((authConfig) => !authConfig.acceptsCnLogin),
   ]
   const byCertificate = users.filter(({ usesPassword }) => !usesPassword).map(({ name }) => name)
   return [
-    ...when(endsOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
+    ...when(willBeOn && !seen.isOn && etcdUser === undefined && withoutEtcdctlUser.length > 0, {
       kind: 'no-login-of-action',
       about: aboutMembers(...withoutEtcdctlUser),
       problem: 'would not identify this action by a certificate, so authentication would lock it out',
       next: 'set etcd-user to root, and etcd-password to the password that you want root to have',
     }),
-    ...when(endsOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
+    ...when(willBeOn && byCertificate.length > 0 && withoutCertificateLogin.length > 0, {
       kind: 'certificates-name-nobody',
       about: aboutMembers(...withoutCertificateLogin),
       problem: `serves plain HTTP, or runs without --client-cert-auth, so no certificate can log in ${byCertificate.join(', ')}`,
@@ -177,18 +177,18 @@ const newNameFindings = (
   authConfigs: readonly ClientAuthConfig[],
   { users }: UsersSeen,
 ): readonly Finding[] =>
-  authConfigs.flatMap(({ member, ownName, isNew }) =>
-    when(isNew && !users.some(({ name, roles }) => name === ownName && roles.includes(ROOT)), {
+  authConfigs.flatMap(({ member, etcdctlUser, isNew }) =>
+    when(isNew && !users.some(({ name, roles }) => name === etcdctlUser && roles.includes(ROOT)), {
       kind: 'new-name-without-root',
       about: aboutMembers(member),
-      ...(ownName === ''
+      ...(etcdctlUser === ''
         ? {
             problem: 'would get a certificate without a common name (CN), so this action would be locked out',
             next: 'keep the CN in certificate-subject, or set etcd-user and etcd-password',
           }
         : {
-            problem: `would get a certificate for ${showName(ownName)}, which is not an etcd user with the role root, so this action would be locked out`,
-            next: `first deploy with the earlier certificate-subject, and with ${showName(ownName)}: { root: true } in users`,
+            problem: `would get a certificate for ${showName(etcdctlUser)}, which is not an etcd user with the role root, so this action would be locked out`,
+            next: `first deploy with the earlier certificate-subject, and with ${showName(etcdctlUser)}: { root: true } in users`,
           }),
     }),
   )

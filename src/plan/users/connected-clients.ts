@@ -12,9 +12,9 @@ const CLOSE_WATCHES = 'to close them, run the restart operation after this deplo
  */
 export const openWatchWarnings = (
   { users = [] }: Desired,
-  { seen, endsOn }: ClusterAuth,
+  { seen, willBeOn }: ClusterAuth,
 ): readonly string[] => {
-  if (!endsOn) return []
+  if (!willBeOn) return []
   if (!seen.isOn)
     return [
       `watches that were opened before authentication is enabled keep receiving new values; ${CLOSE_WATCHES}`,
@@ -30,8 +30,8 @@ export const openWatchWarnings = (
  * Describes the effect on JWT tokens. Each holds the revision of the auth store, which every change raises
  * (server/auth/store.go, isOpPermitted).
  */
-export const jwtEffects = ({ authConfigs, seen, endsOn, changes }: ClusterAuth): readonly string[] =>
+export const jwtEffects = ({ authConfigs, seen, willBeOn, changes }: ClusterAuth): readonly string[] =>
   when(
-    seen.isOn && endsOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt),
+    seen.isOn && willBeOn && changes.length > 0 && authConfigs.some(({ usesJwt }) => usesJwt),
     'the members issue JWT tokens, so changing any user invalidates the tokens of all users; restart clients that do not log in again after "revision of auth store is old"',
   )

@@ -48,14 +48,14 @@ export const checkGatewayImpersonation = (
   desired: Desired,
   auth: ClusterAuth,
 ): { readonly findings: readonly Finding[]; readonly warnings: readonly string[] } => {
-  const { authConfigs, seen, endsOn, changes } = auth
+  const { authConfigs, seen, willBeOn, changes } = auth
   const { users = [], certificates } = desired
   const isUser = (name: string): boolean =>
     deployUserNames(desired, authConfigs).includes(name) ||
     users.some((user) => user.name === name) ||
     seen.users.some((user) => user.name === name && user.roles.length > 0)
-  const exposing = authConfigs.filter(({ servedName }) => endsOn && isUser(servedName))
-  const plainAt = exposing.flatMap((authConfig) => authConfig.plainAt)
+  const exposing = authConfigs.filter(({ gatewayUser }) => willBeOn && isUser(gatewayUser))
+  const plainAddresses = exposing.flatMap((authConfig) => authConfig.plainAddresses)
   // A root user gains nothing by impersonation, and is needed to switch to `etcd-user` under authentication.
   const nonRootPasswordUsers = users
     .filter(({ usesPassword, isRoot }) => usesPassword && !isRoot)
@@ -67,13 +67,16 @@ export const checkGatewayImpersonation = (
     ({ name, usesPassword }) => usesPassword && !hasRoot(name),
   )
   const hasClientsWithoutCn = nonRootPasswordUsers.length > 0 || issued.length > 0
-  const isPlainOnNetwork = !plainAt.every(isLoopbackAddress)
+  const isPlainOnNetwork = !plainAddresses.every(isLoopbackAddress)
   const who = [
     ...when(hasClientsWithoutCn, 'has a certificate without a name (CN), as clients with a password do'),
-    ...when(plainAt.length > 0, `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`),
+    ...when(
+      plainAddresses.length > 0,
+      `reaches a listener without TLS${isPlainOnNetwork ? '' : ' on loopback'}`,
+    ),
   ]
   if (exposing.length === 0 || who.length === 0) return { findings: [], warnings: [] }
-  const exposedUsers = [...new Set(exposing.map(({ servedName }) => servedName))]
+  const exposedUsers = [...new Set(exposing.map(({ gatewayUser }) => gatewayUser))]
   const problem = `whoever ${who.join(', or ')}, can act as the members' user ${exposedUsers.map(showName).join(', ')} without any password, because etcd's JSON gateway lends it that name`
   const next = adviceOnImpersonation(desired, auth, exposedUsers)
   if (seen.isOn && issued.length > 0) {

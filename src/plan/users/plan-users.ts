@@ -122,18 +122,18 @@ const planUsers = (desired: Desired, observed: Observed): UsersPlan | BlockedPla
   const seen = observed.users
   if (seen === undefined) return refusalOfUnreadUsers(observed)
   const authConfigs = authConfigsOf(desired, observed)
-  const endsOn = desired.authentication ?? seen.isOn
+  const willBeOn = desired.authentication ?? seen.isOn
   const work = computeUsersWork(desired, observed, { seen, authConfigs })
   const { changes, switches } = work
   // Between the stages of an upgrade, some members run an older release than the requested one.
   const running = observed.cluster?.statuses?.map((status) => status.version) ?? []
   const version = lowestVersion([desired.release.version, ...running])
   const hasWork = changes.length + switches.length > 0
-  const auth = { authConfigs, seen, endsOn, changes }
+  const auth = { authConfigs, seen, willBeOn, changes }
   const access = checkClientAccess(desired, auth)
   const findings = [
     ...(hasWork ? containerFindings(observed) : []),
-    ...when(hasWork && (endsOn || changes.length > 0) && isDowngrade([FIRST_SAFE_RELEASE], version), {
+    ...when(hasWork && (willBeOn || changes.length > 0) && isDowngrade([FIRST_SAFE_RELEASE], version), {
       kind: 'release-before-users',
       about: aboutInput('version'),
       problem: `the members of etcd ${version} can end up with different data once authentication is on`,
@@ -212,9 +212,9 @@ const computeUsersWork = (
   { hosts }: Observed,
   { seen, authConfigs }: CurrentUsers,
 ): Required<Omit<UsersWork, 'unproven'>> => {
-  const { users = [], authentication: endsOn = seen.isOn, etcdUser, members } = desired
+  const { users = [], authentication: willBeOn = seen.isOn, etcdUser, members } = desired
   const member = members[0]!.name
-  const enablesAuth = endsOn && !seen.isOn
+  const enablesAuth = willBeOn && !seen.isOn
   const changes = [...(enablesAuth ? neededUsers(desired, authConfigs) : []), ...users].flatMap((user) => {
     const change = userChange(user, { seen, enablesAuth, etcdUser })
     return change ? { member, ...change } : []
@@ -224,15 +224,15 @@ const computeUsersWork = (
   const reason = `${who}: each has its declared permissions, and no more`
   return {
     changes,
-    switches: when(endsOn !== seen.isOn, {
+    switches: when(willBeOn !== seen.isOn, {
       member,
-      isOn: endsOn,
-      reason: endsOn
+      isOn: willBeOn,
+      reason: willBeOn
         ? `a timer on ${member} disables it again, unless all logins work`
         : 'users and roles stay, and apply again when it is enabled',
     }),
     logins:
-      endsOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
+      willBeOn && (enablesAuth || changes.length > 0 || hasUnverifiedLogins)
         ? members.map(({ name }) => ({ member: name, reason }))
         : [],
   }
@@ -252,8 +252,8 @@ const remarksOnUsers = (
   desired: Desired,
   { seen, authConfigs }: CurrentUsers,
 ): Pick<UsersPlan, 'notes' | 'warnings' | 'clientEffects'> => {
-  const { users = [], authentication: endsOn = seen.isOn } = desired
-  const enablesAuth = endsOn && !seen.isOn
+  const { users = [], authentication: willBeOn = seen.isOn } = desired
+  const enablesAuth = willBeOn && !seen.isOn
   const known = [ROOT, ...deployUserNames(desired, authConfigs), ...users.map(({ name }) => name)]
   const others = seen.names.filter((name) => !known.includes(name))
   const withPassword = users.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
@@ -266,11 +266,11 @@ const remarksOnUsers = (
         `users that are not in the input users are left as they are: ${listed}`,
       ),
       ...when(
-        !endsOn && !seen.isOn && users.length > 0,
+        !willBeOn && !seen.isOn && users.length > 0,
         'authentication is off, so users restrict nobody until authentication is set to true',
       ),
       ...when(
-        !endsOn && !seen.isOn && uncompared.length > 0,
+        !willBeOn && !seen.isOn && uncompared.length > 0,
         `etcd compares no password while authentication is off; those of ${uncompared.join(', ')} are set again when it is enabled`,
       ),
     ],
@@ -280,13 +280,13 @@ const remarksOnUsers = (
         'authentication locks out every client that has no user, or does not log in yet; this action can test only the users that are declared',
       ),
       ...when(
-        enablesAuth && authConfigs.some(({ readsNames }) => readsNames),
+        enablesAuth && authConfigs.some(({ acceptsCnLogin }) => acceptsCnLogin),
         'the JSON gateway, which Patroni and APISIX use, will reject every client whose certificate has a name (CN); first give those a user with login: password, and a certificate from client-certificates; some clients fail if they send a password before authentication is enabled, so try one instance first',
       ),
       // etcd takes a certificate without a CN for an unknown user, and its Go client logs in again only if it
       // is told that it has no user (client/v3/retry_interceptor.go, shouldRefreshToken; seen with 3.6.15).
       ...when(
-        enablesAuth && withPassword.length > 0 && authConfigs.some(({ readsNames }) => readsNames),
+        enablesAuth && withPassword.length > 0 && authConfigs.some(({ acceptsCnLogin }) => acceptsCnLogin),
         'a gRPC client with a password that is running when authentication is enabled is denied everything until it restarts, because the members take its certificate for the login; give such a client login: certificate, and its new certificate, first',
       ),
       ...when(
@@ -294,7 +294,7 @@ const remarksOnUsers = (
         'Patroni from before April 2026 (4.1.1) does not log in for every call, so etcd from 3.5.28 and 3.6.9 on locks it out; if it is a client, update it first',
       ),
       ...when(
-        seen.isOn && !endsOn,
+        seen.isOn && !willBeOn,
         'without authentication, every client that can connect can read and write all keys',
       ),
     ],

@@ -32,10 +32,10 @@ const readClientAccess = async (
   try {
     if (clients.length === 0 || !(await queryIsEnabled(ask))) return undefined
     const authConfigs = await readAuthConfigs()
-    const names = [...authConfigs.map(({ servedName }) => servedName), ...clients.map(({ name }) => name)]
+    const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)]
     const accounts = await queryAccounts(ask, [...new Set(names)].filter(Boolean))
     const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
-    return { authConfigs, seen, endsOn: true, changes: [] }
+    return { authConfigs, seen, willBeOn: true, changes: [] }
   } catch (error) {
     return { unread: errorClause(error) }
   }

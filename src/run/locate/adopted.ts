@@ -165,8 +165,8 @@ const examineMemberOnHost = async (
   const service = await readService(session, serviceName)
   if (service === undefined || staysOurs(run.inputs.desired, service)) return named(etcd)
   const read = async (before: Examined, wanted: readonly FileToCheck[]): Promise<Examined> => {
-    const rights = etcd.running?.process ?? service.rights
-    const files = wanted.length === 0 ? [] : await checkMemberFiles(session, rights, wanted, serviceName)
+    const privileges = etcd.running?.process ?? service.privileges
+    const files = wanted.length === 0 ? [] : await checkMemberFiles(session, privileges, wanted, serviceName)
     return { ...before, files: [...before.files, ...files] }
   }
   // With `layout: own` the inputs say where the files must go, and not where they are.
