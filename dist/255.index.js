@@ -73,7 +73,7 @@ const createCa = async (now, commonName = 'etcd-ca', keyType = 'rsa-3072') => {
 
 /***/ }),
 
-/***/ 22550:
+/***/ 38467:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -112,16 +112,16 @@ var cluster_observed = __webpack_require__(96556);
 var phase = __webpack_require__(1963);
 // EXTERNAL MODULE: ./src/cluster/version.ts
 var cluster_version = __webpack_require__(98898);
-;// CONCATENATED MODULE: ./src/engine/port.ts
+;// CONCATENATED MODULE: ./src/engine/driver.ts
 // The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports
-// to a `RollListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
+// to a `RolloutListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
 // __tests__/simulation.
 //
 // An observation is one query of all members. A gate is a health check that must pass before the engine
 // continues.
 const PASSED = { ok: true };
 const notYet = (reason) => ({ ok: false, reason, final: false });
-const describeRefusal = ({ member, reason }, inHand) => (member === undefined || member === inHand ? reason : `${member}: ${reason}`);
+const describeRefusal = ({ member, reason }, currentMember) => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`);
 const refusalFacts = (verdict) => verdict.ok ? {} : { member: verdict.member, why: verdict.reason };
 
 ;// CONCATENATED MODULE: ./src/engine/view.ts
@@ -136,6 +136,7 @@ const voterNames = ({ members }) => members.filter(({ votes }) => votes).map(({ 
 const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'move'].includes(act);
 
 ;// CONCATENATED MODULE: ./src/engine/gates.ts
+// The health checks that gate a rollout: pure functions from a view of the cluster to a verdict.
 
 
 
@@ -143,24 +144,24 @@ const restartsMembers = ({ act = 'roll' }) => ['roll', 'restart', 'reboot', 'mov
 
 
 
-const judgeMember = (view, want) => {
+const checkMember = (view, required) => {
 	const refusal = (condition, reason, final) => {
-		return { ok: false, reason, member: want.name, final, condition };
+		return { ok: false, reason, member: required.name, final, condition };
 	};
 	const waiting = (condition, reason) => refusal(condition, reason, false);
 	const finalRefusal = (condition, reason) => refusal(condition, reason, true);
-	const member = findMember(view, want.name);
+	const member = findMember(view, required.name);
 	if (!member || member.activeState === '')
 		return waiting('host answers', member?.reason || 'its host does not answer');
 	const { activeState, subState, mainPid, restarts, status } = member;
-	const old = want.notPid !== undefined && want.notPid !== 0 && mainPid === want.notPid;
-	if (old)
+	const isOldProcess = required.oldPid !== undefined && required.oldPid !== 0 && mainPid === required.oldPid;
+	if (isOldProcess)
 		return waiting('restarted', 'its service has not been restarted yet');
 	if (activeState === 'failed')
 		return finalRefusal('service runs', `systemd reports ${activeState}/${subState}`);
 	if (subState.startsWith('auto-restart'))
 		return finalRefusal('service runs', `etcd exited; systemd reports ${activeState}/${subState}`);
-	if (want.process && (mainPid !== want.process.pid || restarts !== want.process.restarts)) {
+	if (required.process && (mainPid !== required.process.pid || restarts !== required.process.restarts)) {
 		return finalRefusal('same process', 'etcd has restarted since it was first seen healthy');
 	}
 	if (activeState !== 'active')
@@ -169,18 +170,18 @@ const judgeMember = (view, want) => {
 		return PASSED;
 	if (!status)
 		return waiting('answers', member.reason || 'etcd does not answer');
-	if (want.clusterId !== '' && status.clusterId !== want.clusterId) {
-		return finalRefusal('same cluster and id', `it is in ${(0,cluster_observed/* clusterNamed */.Q)(status.clusterId)}, expected ${(0,cluster_observed/* clusterNamed */.Q)(want.clusterId)}`);
+	if (required.clusterId !== '' && status.clusterId !== required.clusterId) {
+		return finalRefusal('same cluster and id', `it is in ${(0,cluster_observed/* clusterNamed */.Q)(status.clusterId)}, expected ${(0,cluster_observed/* clusterNamed */.Q)(required.clusterId)}`);
 	}
-	if (want.memberId !== undefined && status.memberId !== want.memberId) {
-		return finalRefusal('same cluster and id', `its member id is ${status.memberId}, it was ${want.memberId} before`);
+	if (required.memberId !== undefined && status.memberId !== required.memberId) {
+		return finalRefusal('same cluster and id', `its member id is ${status.memberId}, it was ${required.memberId} before`);
 	}
 	// Waiting helps: a member reports itself as a learner until it has applied its promotion. A voter never
 	// becomes a learner again.
 	if (status.isLearner)
 		return waiting('voter', 'it is a learner, not a voter');
-	if (want.version !== undefined && want.version !== '' && status.version !== want.version) {
-		return finalRefusal('version', `it serves version ${status.version}, expected ${want.version}`);
+	if (required.version !== undefined && required.version !== '' && status.version !== required.version) {
+		return finalRefusal('version', `it serves version ${status.version}, expected ${required.version}`);
 	}
 	const alarm = view.alarms?.find(({ memberId }) => memberId === status.memberId);
 	if (alarm)
@@ -189,18 +190,18 @@ const judgeMember = (view, want) => {
 		return waiting('sees a leader', 'it sees no leader');
 	if (!member.ready)
 		return waiting('ready', 'it is not ready: it serves no linearizable reads');
-	if (want.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(want.index)) {
-		return waiting('caught up', `it has applied ${status.raftAppliedIndex} of the ${want.index} entries of the leader`);
+	if (required.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.index)) {
+		return waiting('caught up', `it has applied ${status.raftAppliedIndex} of the ${required.index} entries of the leader`);
 	}
 	return PASSED;
 };
-const judgeLinks = (view, want) => {
-	const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name));
+const checkLinks = (view, required) => {
+	const up = view.members.filter(({ name, status }) => status !== undefined && !required.except.includes(name));
 	for (const from of up) {
 		for (const to of up) {
-			if (from === to || (want.of !== undefined && want.of !== from.name && want.of !== to.name))
+			if (from === to || (required.of !== undefined && required.of !== from.name && required.of !== to.name))
 				continue;
-			if (isLinked(from, to, want) || isMissingLinkExcused(from, to, up, want))
+			if (isLinked(from, to, required) || isMissingLinkExcused(from, to, up, required))
 				continue;
 			return {
 				ok: false,
@@ -217,48 +218,48 @@ const isLinked = (from, to, { ids }) => {
 	const id = to.status?.memberId ?? ids.get(to.name);
 	return from.peers === undefined || id === undefined || from.peers.includes(id);
 };
-const isMissingLinkExcused = (from, to, up, want) => {
-	const [own, other] = [pendingLinkRepair(from, want), pendingLinkRepair(to, want)];
-	if (own !== undefined && other !== undefined && someoneReachesQuorum(up, want))
+const isMissingLinkExcused = (from, to, up, required) => {
+	const [fromRepair, toRepair] = [pendingLinkRepair(from, required), pendingLinkRepair(to, required)];
+	if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(up, required))
 		return true;
-	return (own !== undefined || other === 'all') && isLinked(to, from, want);
+	return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required);
 };
-const pendingLinkRepair = ({ name: of }, { members, done }) => done.includes(of) ? undefined : linksRepairedBy(members.find(({ name }) => name === of));
+const pendingLinkRepair = ({ name: member }, { members, done }) => done.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member));
 const linksRepairedBy = (member) => member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined);
-const someoneReachesQuorum = (up, want) => {
-	const voters = voterNames(want);
+const someoneReachesQuorum = (up, required) => {
+	const voters = voterNames(required);
 	return up.some((one) => {
 		const reached = up.filter((other) => voters.includes(other.name) &&
-			(other === one || isLinked(one, other, want) || isLinked(other, one, want)));
+			(other === one || isLinked(one, other, required) || isLinked(other, one, required)));
 		return reached.length >= (0,cluster_member/* quorumOf */.NI)(voters.length);
 	});
 };
-const judgeCluster = (view, asked) => {
-	const want = forCurrentMembers(asked);
-	if (isQuorumLost(view, want))
+const checkCluster = (view, requirements) => {
+	const required = forCurrentMembers(requirements);
+	if (isQuorumLost(view, required))
 		return PASSED;
 	for (const condition of phase/* CLUSTER_CONDITIONS */.O) {
-		const verdict = JUDGES[condition](view, want);
+		const verdict = CLUSTER_CHECKS[condition](view, required);
 		if (!verdict.ok)
 			return { ...verdict, condition };
 	}
 	return PASSED;
 };
-const forCurrentMembers = ({ task, except, ...want }) => {
-	const away = task.members.filter((member) => isOutsideCluster(member, want.done));
-	const members = task.members.filter((member) => !away.includes(member));
+const forCurrentMembers = ({ task, except, ...required }) => {
+	const outside = task.members.filter((member) => isOutsideCluster(member, required.done));
+	const members = task.members.filter((member) => !outside.includes(member));
 	const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined);
 	return {
-		...want,
+		...required,
 		changing,
 		task: { ...task, members },
-		except: [...except, ...away.map(({ name }) => name)],
+		except: [...except, ...outside.map(({ name }) => name)],
 	};
 };
 const isQuorumLost = ({ listed }, { task, except }) => {
 	const voters = voterNames(task);
-	const left = voters.filter((name) => !except.includes(name));
-	return listed === undefined && left.length < (0,cluster_member/* quorumOf */.NI)(voters.length);
+	const remaining = voters.filter((name) => !except.includes(name));
+	return listed === undefined && remaining.length < (0,cluster_member/* quorumOf */.NI)(voters.length);
 };
 const finalRefusal = (reason, member) => ({
 	ok: false,
@@ -266,7 +267,7 @@ const finalRefusal = (reason, member) => ({
 	member,
 	final: true,
 });
-const judgeMemberList = ({ listed }, { ids, task, changing, except }) => {
+const checkMemberList = ({ listed }, { ids, task, changing, except }) => {
 	if (!listed)
 		return notYet('no healthy member returned the member list');
 	// etcd 3.6 may not know the name of a 3.5 member until that restarts (plan/release/upgrade.ts). Its ID
@@ -277,7 +278,7 @@ const judgeMemberList = ({ listed }, { ids, task, changing, except }) => {
 		const { name, id, isLearner, peerUrls, clientUrls } = row;
 		if (changing.some(({ leaves, joins = '' }) => leaves === id || (0,cluster_member/* hasPeerUrl */.Wc)({ peerUrls }, joins)))
 			continue;
-		if (task.leftOut?.includes(id) === true || except.some((of) => isUnnamed(of, row)))
+		if (task.leftOut?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row)))
 			continue;
 		if (name === '')
 			return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`);
@@ -295,19 +296,19 @@ const judgeMemberList = ({ listed }, { ids, task, changing, except }) => {
 	const missing = task.members.find(({ name, leaves }) => leaves === undefined && !listed.some((row) => row.name === name || isUnnamed(name, row)));
 	return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED;
 };
-const judgeEachMember = (view, { task, ids, done, except, index }) => {
+const checkEachMember = (view, { task, ids, done, except, index }) => {
 	for (const { name, version } of task.members) {
 		if (except.includes(name))
 			continue;
-		const asked = done.includes(name) ? version : undefined;
-		const want = { name, clusterId: task.clusterId, memberId: ids.get(name), version: asked, index };
-		const verdict = judgeMember(view, want);
+		const target = done.includes(name) ? version : undefined;
+		const required = { name, clusterId: task.clusterId, memberId: ids.get(name), version: target, index };
+		const verdict = checkMember(view, required);
 		if (!verdict.ok)
 			return verdict;
 	}
 	return PASSED;
 };
-const judgeLeader = ({ members, listed }) => {
+const checkLeader = ({ members, listed }) => {
 	const answered = members.flatMap(({ status }) => (status ? [status] : []));
 	const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''));
 	const [leader] = leaders;
@@ -319,18 +320,18 @@ const judgeLeader = ({ members, listed }) => {
 		? PASSED
 		: notYet(`the leader ${leader} is not in the member list`);
 };
-const judgeAlarms = ({ alarms, members }) => {
+const checkAlarms = ({ alarms, members }) => {
 	if (!alarms)
 		return notYet('no healthy member returned the alarms');
 	const alarm = alarms[0];
 	if (!alarm)
 		return PASSED;
-	const raiser = members.find(({ status }) => status?.memberId === alarm.memberId);
-	return finalRefusal(`the alarm ${alarm.alarm} is raised`, raiser?.name);
+	const alarmed = members.find(({ status }) => status?.memberId === alarm.memberId);
+	return finalRefusal(`the alarm ${alarm.alarm} is raised`, alarmed?.name);
 };
-const judgeRoomInDatabase = ({ members }, { task }) => {
+const checkQuota = ({ members }, { task }) => {
 	for (const { name, status } of members) {
-		// The requested quota takes precedence: the roll may be raising one that is nearly reached.
+		// The requested quota takes precedence: the rollout may be raising one that is nearly reached.
 		const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota;
 		if (status && quota !== undefined && quota > 0 && (0,cluster_sizes/* isNearQuota */.Bw)(status.dbSize, quota)) {
 			return finalRefusal(`its database holds ${(0,cluster_sizes/* shortSize */.Q$)(status.dbSize)}, 80 % or more of the quota of ${(0,cluster_sizes/* shortSize */.Q$)(quota)}`, name);
@@ -338,41 +339,41 @@ const judgeRoomInDatabase = ({ members }, { task }) => {
 	}
 	return PASSED;
 };
-const judgeTimers = ({ members }, { except }) => {
+const checkNoRollbackTimer = ({ members }, { except }) => {
 	const armed = members.find((member) => member.armed && !except.includes(member.name));
 	return armed
 		? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
 		: PASSED;
 };
-const judgeClusterVersion = (view, { task, done }) => {
-	const asked = task.members.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version));
-	const settled = task.members.every(({ name }) => done.includes(name)) && new Set(asked).size === 1 && asked[0] !== '';
-	if (!settled || view.clusterVersion === undefined || (0,cluster_version/* minorOf */.Hs)(view.clusterVersion) === asked[0])
+const checkClusterVersion = (view, { task, done }) => {
+	const minors = task.members.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version));
+	const allUpgraded = task.members.every(({ name }) => done.includes(name)) && new Set(minors).size === 1 && minors[0] !== '';
+	if (!allUpgraded || view.clusterVersion === undefined || (0,cluster_version/* minorOf */.Hs)(view.clusterVersion) === minors[0])
 		return PASSED;
-	return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`);
+	return notYet(`all members serve ${minors[0]}, but the cluster version is still ${view.clusterVersion}`);
 };
-const whyCannotGoBack = ({ members, listed }, target) => {
-	const ahead = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
+const whyCannotDowngrade = ({ members, listed }, target) => {
+	const newer = members.flatMap(({ name, status }) => target !== '' && status?.storageVersion && (0,cluster_version/* compareMinors */.I2)(status.version, target) > 0
 		? [{ name, ...status }]
 		: []);
-	const unready = ahead.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
+	const unready = newer.find(({ storageVersion }) => (0,cluster_version/* compareMinors */.I2)(storageVersion, target) > 0);
 	if (unready)
 		return `the data of ${unready.name} has the format of ${(0,cluster_version/* minorOf */.Hs)(unready.storageVersion)}`;
-	return ahead.length === (listed ?? members).length &&
-		ahead.every(({ downgradeTo }) => downgradeTo === undefined)
+	return newer.length === (listed ?? members).length &&
+		newer.every(({ downgradeTo }) => downgradeTo === undefined)
 		? 'no downgrade is enabled any more, so the cluster version is about to rise'
 		: undefined;
 };
-const judgeAllLinks = (view, { task, ids, done, except }) => judgeLinks(view, { members: task.members, ids, done, except });
-const JUDGES = {
-	'member list': judgeMemberList,
-	'members healthy': judgeEachMember,
-	'one leader': judgeLeader,
-	'no alarms': judgeAlarms,
-	'room in the database': judgeRoomInDatabase,
-	'no timer armed': judgeTimers,
-	'links up': judgeAllLinks,
-	'cluster version': judgeClusterVersion,
+const checkAllLinks = (view, { task, ids, done, except }) => checkLinks(view, { members: task.members, ids, done, except });
+const CLUSTER_CHECKS = {
+	'member list': checkMemberList,
+	'members healthy': checkEachMember,
+	'one leader': checkLeader,
+	'no alarms': checkAlarms,
+	'room in the database': checkQuota,
+	'no timer armed': checkNoRollbackTimer,
+	'links up': checkAllLinks,
+	'cluster version': checkClusterVersion,
 };
 
 // EXTERNAL MODULE: ./src/cluster/roll/turn.ts
@@ -409,14 +410,14 @@ class CrashWatch {
 	async #query(driver, closely) {
 		if (closely === undefined)
 			return this.#record(await driver.observe());
-		const withoutStart = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined);
-		const asked = [...new Set([...closely, ...withoutStart])];
-		const view = this.#record(await driver.observe(asked));
+		const withoutStartTime = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined);
+		const hosts = [...new Set([...closely, ...withoutStartTime])];
+		const view = this.#record(await driver.observe(hosts));
 		const restarted = view.members
-			.filter(({ name, status }) => status && this.#watched.has(name) && !asked.includes(name))
+			.filter(({ name, status }) => status && this.#watched.has(name) && !hosts.includes(name))
 			.filter(({ name, startedAt }) => startedAt !== this.#known.get(name)?.startedAt)
 			.map(({ name }) => name);
-		return restarted.length === 0 ? view : this.#record(await driver.observe([...asked, ...restarted]));
+		return restarted.length === 0 ? view : this.#record(await driver.observe([...hosts, ...restarted]));
 	}
 	#record(view) {
 		for (const { name, mainPid, restarts, subState, startedAt } of view.members) {
@@ -438,24 +439,29 @@ class CrashWatch {
 	}
 }
 
-;// CONCATENATED MODULE: ./src/engine/work.ts
+;// CONCATENATED MODULE: ./src/engine/state.ts
+// The state that all steps of a rollout share, and the helpers that read and update it: the choice of the
+// next member, cached observations, health checks and phases.
 
 
 
 
-const describeUnhealthy = (sick) => sick.map((one) => describeRefusal(one)).join('; ');
-const nextMember = (view, task, done, sick) => {
+const describeUnhealthy = (unhealthy) => unhealthy.map((one) => describeRefusal(one)).join('; ');
+const nextMember = (view, task, done, unhealthy) => {
 	const waiting = task.members
 		.filter(({ name, roll }) => roll && !done.includes(name))
 		.map(({ name }) => name);
 	if (waiting.length === 0)
 		return { kind: 'finished' };
 	const repairsLinks = (candidate) => linksRepairedBy(task.members.find(({ name }) => name === candidate)) !== undefined;
-	if (sick.length > 0) {
-		const repairable = sick.find(({ member }) => waiting.includes(member) && (sick.length === 1 ? hostResponds : isDown)(view, member));
+	if (unhealthy.length > 0) {
+		const repairable = unhealthy.find(({ member }) => waiting.includes(member) && (unhealthy.length === 1 ? hostResponds : isDown)(view, member));
 		if (repairable)
 			return { kind: 'next', member: repairable.member };
-		return { kind: 'blocked', ...(sick.find(({ member }) => !waiting.includes(member)) ?? sick[0]) };
+		return {
+			kind: 'blocked',
+			...(unhealthy.find(({ member }) => !waiting.includes(member)) ?? unhealthy[0]),
+		};
 	}
 	const leader = findLeader(view)?.name;
 	const followers = waiting.filter((name) => name !== leader);
@@ -467,28 +473,28 @@ const isDown = (view, name) => ['failed', 'inactive'].includes(activeState(view,
 	(findMember(view, name)?.subState ?? '').startsWith('auto-restart');
 const activeState = (view, name) => findMember(view, name)?.activeState;
 const createState = (task, policy, driver, signal, rules, listener) => {
-	const work = {
+	const engine = {
 		task,
 		policy,
 		signal,
 		rules,
 		listener,
 		driver: watchActions(driver, () => {
-			work.cachedView = undefined;
+			engine.cachedView = undefined;
 		}),
 		ids: new Map(),
 		savedBaselines: new Map(),
 		deferredWatches: new Map(),
 		crashWatch: new CrashWatch(task),
-		rolled: [],
-		revertedLeftovers: [...(task.undone ?? [])],
+		changed: [],
+		rolledBackUnconfirmed: [...(task.undone ?? [])],
 		cancelledAt: signal.aborted ? driver.now() : undefined,
 		leaderIndex: undefined,
 		cachedView: undefined,
 		currentPhase: undefined,
 	};
-	signal.addEventListener('abort', () => (work.cancelledAt ??= driver.now()), { once: true });
-	return work;
+	signal.addEventListener('abort', () => (engine.cancelledAt ??= driver.now()), { once: true });
+	return engine;
 };
 const watchActions = (driver, onAction) => {
 	const { health, turns } = driver;
@@ -511,22 +517,22 @@ const watchActions = (driver, onAction) => {
 		swap: action(driver.swap),
 		restart: action(driver.restart),
 		disarm: action(driver.disarm),
-		revert: action(driver.revert),
+		rollBack: action(driver.rollBack),
 		requireRoomToDefragment: action(driver.requireRoomToDefragment),
 		defragment: action(driver.defragment),
 		addLearner: action(driver.addLearner),
-		found: action(driver.found),
+		startNewMember: action(driver.startNewMember),
 		promote: action(driver.promote),
-		readdress: action(driver.readdress),
+		updatePeerUrls: action(driver.updatePeerUrls),
 		remove: action(driver.remove),
-		lastWords: action(driver.lastWords),
+		readExitReason: action(driver.readExitReason),
 		audit: action(driver.audit),
 		turns: { ...turns, save: action(turns.save), delete: action(turns.delete) },
-		...(driver.leftChange && { leftChange: action(driver.leftChange) }),
+		...(driver.inspectUnconfirmed && { inspectUnconfirmed: action(driver.inspectUnconfirmed) }),
 		...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
 		...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
 		connectedPeers: action(driver.connectedPeers),
-		...(driver.oldMembers && { oldMembers: action(driver.oldMembers) }),
+		...(driver.compareMembership && { compareMembership: action(driver.compareMembership) }),
 		...(health && {
 			health: {
 				read: action(health.read),
@@ -538,44 +544,44 @@ const watchActions = (driver, onAction) => {
 		}),
 	};
 };
-const observe = async (work, closely) => {
-	if (work.cachedView && coversHosts(work.cachedView, closely))
-		return work.cachedView;
-	const view = await work.crashWatch.observe(work.driver, closely);
-	const index = work.leaderIndex;
-	work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
-	work.listener.looked?.(view);
-	work.cachedView = { view, index, closely };
-	return work.cachedView;
+const observe = async (engine, closely) => {
+	if (engine.cachedView && coversHosts(engine.cachedView, closely))
+		return engine.cachedView;
+	const view = await engine.crashWatch.observe(engine.driver, closely);
+	const index = engine.leaderIndex;
+	engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index;
+	engine.listener.observed?.(view);
+	engine.cachedView = { view, index, closely };
+	return engine.cachedView;
 };
-const BRIEF_MS = 500;
-const callKeepingCachedView = async (work, call) => {
-	const { cachedView, driver } = work;
+const CACHE_VALID_MS = 500;
+const callKeepingCachedView = async (engine, call) => {
+	const { cachedView, driver } = engine;
 	const began = driver.now();
 	const result = await call();
-	if (driver.now() - began <= BRIEF_MS)
-		work.cachedView = cachedView;
+	if (driver.now() - began <= CACHE_VALID_MS)
+		engine.cachedView = cachedView;
 	return result;
 };
-const noteConfirmed = (work, member) => {
-	if (!work.cachedView)
+const markConfirmedInCache = (engine, member) => {
+	if (!engine.cachedView)
 		return;
-	const { view } = work.cachedView;
+	const { view } = engine.cachedView;
 	const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen));
-	work.cachedView = { ...work.cachedView, view: { ...view, members } };
+	engine.cachedView = { ...engine.cachedView, view: { ...view, members } };
 };
 const coversHosts = ({ closely: seen }, closely) => seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false);
-const doneMembers = ({ task, rolled }) => task.members.filter(({ name, roll }) => !roll || rolled.includes(name)).map(({ name }) => name);
-const remainingMembers = (work) => {
-	const done = doneMembers(work);
-	return work.task.members.map(({ name }) => name).filter((name) => !done.includes(name));
+const doneMembers = ({ task, changed }) => task.members.filter(({ name, roll }) => !roll || changed.includes(name)).map(({ name }) => name);
+const remainingMembers = (engine) => {
+	const done = doneMembers(engine);
+	return engine.task.members.map(({ name }) => name).filter((name) => !done.includes(name));
 };
-const successResult = ({ rolled }) => ({
-	rolled: [...rolled],
+const successResult = ({ changed }) => ({
+	rolled: [...changed],
 	reverted: undefined,
 	untouched: [],
 });
-const hostsToQuery = (work) => work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {};
+const hostsToQuery = (engine) => engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { closely: [] } : {};
 const targetVersion = ({ task }, member) => task.members.find(({ name }) => name === member)?.version ?? '';
 const memberRequirements = ({ task, ids }, member) => ({
 	name: member,
@@ -583,45 +589,51 @@ const memberRequirements = ({ task, ids }, member) => ({
 	memberId: ids.get(member),
 	version: task.members.find(({ name }) => name === member)?.version,
 });
-const judgeAllExcept = (work, except) => (view, index) => work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index });
-const judgeBeforeChange = (work, member, sick) => {
-	const isRepair = work.task.members.some(({ name, wasDown }) => name === member && wasDown);
-	return judgeAllExcept(work, isRepair ? [member, ...sick] : sick);
+const clusterCheckExcept = (engine, except) => (view, index) => engine.rules.checkCluster(view, {
+	task: engine.task,
+	ids: engine.ids,
+	done: doneMembers(engine),
+	except,
+	index,
+});
+const preChangeCheck = (engine, member, unhealthy) => {
+	const isRepair = engine.task.members.some(({ name, wasDown }) => name === member && wasDown);
+	return clusterCheckExcept(engine, isRepair ? [member, ...unhealthy] : unhealthy);
 };
-const steadyMemberCheck = (work, want, sick = []) => {
-	let process = sick.includes(want.name) ? undefined : want.process;
+const steadyMemberCheck = (engine, required, unhealthy = []) => {
+	let process = unhealthy.includes(required.name) ? undefined : required.process;
 	return (view, index) => {
-		const verdict = work.rules.judgeMember(view, { ...want, process, index });
-		const seen = findMember(view, want.name);
+		const verdict = engine.rules.checkMember(view, { ...required, process, index });
+		const seen = findMember(view, required.name);
 		if (!verdict.ok || !seen)
 			return verdict;
 		process ??= { pid: seen.mainPid, restarts: seen.restarts };
-		return sick.includes(want.name) ? verdict : judgeMemberLinks(work, want.name, view);
+		return unhealthy.includes(required.name) ? verdict : checkMemberLinks(engine, required.name, view);
 	};
 };
-const judgeMemberLinks = (work, member, view) => {
-	const { task, ids } = work;
-	const done = [...doneMembers(work), member];
-	const verdict = judgeLinks(view, { members: task.members, ids, done, except: [], of: member });
+const checkMemberLinks = (engine, member, view) => {
+	const { task, ids } = engine;
+	const done = [...doneMembers(engine), member];
+	const verdict = checkLinks(view, { members: task.members, ids, done, except: [], of: member });
 	if (verdict.ok)
 		return verdict;
 	return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' };
 };
-const unhealthyMembers = (work, view, index) => work.task.members.flatMap(({ name }) => {
-	const want = { name, clusterId: work.task.clusterId, memberId: work.ids.get(name), index };
-	const verdict = work.rules.judgeMember(view, want);
+const unhealthyMembers = (engine, view, index) => engine.task.members.flatMap(({ name }) => {
+	const required = { name, clusterId: engine.task.clusterId, memberId: engine.ids.get(name), index };
+	const verdict = engine.rules.checkMember(view, required);
 	return verdict.ok ? [] : [{ member: name, reason: verdict.reason }];
 });
-const enterPhase = (work, member, phase, at = work.driver.now()) => {
-	if (work.currentPhase?.member === member && work.currentPhase.phase === phase)
+const enterPhase = (engine, member, phase, at = engine.driver.now()) => {
+	if (engine.currentPhase?.member === member && engine.currentPhase.phase === phase)
 		return;
-	endPhase(work, true, at);
-	work.currentPhase = { member, phase, from: at };
-	work.listener.began?.(member, phase);
+	endPhase(engine, true, at);
+	engine.currentPhase = { member, phase, from: at };
+	engine.listener.began?.(member, phase);
 };
-const endPhase = (work, ok, at = work.driver.now()) => {
-	const { currentPhase, listener } = work;
-	work.currentPhase = undefined;
+const endPhase = (engine, ok, at = engine.driver.now()) => {
+	const { currentPhase, listener } = engine;
+	engine.currentPhase = undefined;
 	if (!currentPhase)
 		return;
 	const { member, phase, from, verdict } = currentPhase;
@@ -632,34 +644,37 @@ const endPhase = (work, ok, at = work.driver.now()) => {
 	};
 	listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) });
 };
-const recordVerdict = (work, verdict) => {
-	if (work.currentPhase)
-		work.currentPhase.verdict = verdict;
-	work.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, work.currentPhase?.member));
+const recordVerdict = (engine, verdict) => {
+	if (engine.currentPhase)
+		engine.currentPhase.verdict = verdict;
+	engine.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, engine.currentPhase?.member));
 };
-const servingVoters = (work, { members }) => {
-	const done = doneMembers(work);
-	const away = work.task.members.filter((member) => isOutsideCluster(member, done)).map(({ name }) => name);
-	return members.filter(({ name, ready, status }) => ready && status && !status.isLearner && !away.includes(name));
+const servingVoters = (engine, { members }) => {
+	const done = doneMembers(engine);
+	const outside = engine.task.members
+		.filter((member) => isOutsideCluster(member, done))
+		.map(({ name }) => name);
+	return members.filter(({ name, ready, status }) => ready && status && !status.isLearner && !outside.includes(name));
 };
 
-;// CONCATENATED MODULE: ./src/engine/stop.ts
+;// CONCATENATED MODULE: ./src/engine/rollout-failure.ts
+// Builds the error of a rollout that stops early: what failed, the state of every member, and the next step.
 
 
 
 
-const ROLL_WORDS = {
+const UPDATE_WORDING = {
 	done: 'updated',
 	finished: 'updated and confirmed',
 	none: 'no member was updated',
 	began: 'the rolling restart began',
 	cannot: 'the rolling restart cannot begin',
 	blocked: 'no member may be restarted while another one is unhealthy',
-	act: 'restart',
+	noun: 'restart',
 	during: 'restarts',
 };
-const RENEWAL_WORDS = {
-	...ROLL_WORDS,
+const RENEWAL_WORDING = {
+	...UPDATE_WORDING,
 	done: 'renewed',
 	finished: 'renewed and confirmed',
 	none: 'no certificate was replaced',
@@ -667,105 +682,105 @@ const RENEWAL_WORDS = {
 	cannot: 'no certificate can be replaced',
 	blocked: 'no certificate may be replaced while another member is unhealthy',
 };
-const RESTART_WORDS = {
-	...ROLL_WORDS,
+const RESTART_WORDING = {
+	...UPDATE_WORDING,
 	done: 'restarted',
 	finished: 'done and healthy',
 	none: 'this run has finished no member',
 };
-const REBOOT_WORDS = {
-	...RESTART_WORDS,
+const REBOOT_WORDING = {
+	...RESTART_WORDING,
 	done: 'rebooted',
 	began: 'the first host was rebooted',
 	cannot: 'no host can be rebooted',
 	blocked: 'no host may be rebooted while a member is unhealthy',
-	act: 'reboot',
+	noun: 'reboot',
 	during: 'reboots',
 };
-const DEFRAGMENT_WORDS = {
+const DEFRAGMENT_WORDING = {
 	done: 'defragmented',
 	finished: 'defragmented and healthy',
 	none: 'no member was defragmented',
 	began: 'the first member was defragmented',
 	cannot: 'no member can be defragmented',
 	blocked: 'no member may be defragmented while another one is unhealthy',
-	act: 'defragmentation',
+	noun: 'defragmentation',
 	during: 'is defragmented',
 };
-const JOIN_WORDS = {
+const JOIN_WORDING = {
 	done: 'added',
 	finished: 'added as voters',
 	none: 'no member was added',
 	began: 'a member was added',
 	cannot: 'no member can be added',
 	blocked: 'no member may be added while another one is unhealthy',
-	act: 'addition',
+	noun: 'addition',
 	during: 'is added',
 };
-const REMOVE_WORDS = {
+const REMOVE_WORDING = {
 	done: 'removed',
 	finished: 'removed',
 	none: 'no member was removed',
 	began: 'a member was removed',
 	cannot: 'no member can be removed',
 	blocked: 'no member may be removed while one that stays is unhealthy',
-	act: 'removal',
+	noun: 'removal',
 	during: 'is removed',
 };
-const MOVE_WORDS = {
+const MOVE_WORDING = {
 	done: 'moved',
 	finished: 'moved',
 	none: 'no member was moved',
 	began: 'a member was moved',
 	cannot: 'no member can be moved',
 	blocked: 'no member may be moved while another one is unhealthy',
-	act: 'move',
+	noun: 'move',
 	during: 'is moved',
 };
-const WORDS = {
-	roll: ROLL_WORDS,
-	renew: RENEWAL_WORDS,
-	restart: RESTART_WORDS,
-	reboot: REBOOT_WORDS,
-	defragment: DEFRAGMENT_WORDS,
-	join: JOIN_WORDS,
-	remove: REMOVE_WORDS,
-	move: MOVE_WORDS,
+const WORDING = {
+	roll: UPDATE_WORDING,
+	renew: RENEWAL_WORDING,
+	restart: RESTART_WORDING,
+	reboot: REBOOT_WORDING,
+	defragment: DEFRAGMENT_WORDING,
+	join: JOIN_WORDING,
+	remove: REMOVE_WORDING,
+	move: MOVE_WORDING,
 };
-const wordsForTask = ({ act = 'roll' }) => WORDS[act];
-class RollFailure extends src_failure/* Failure */.HR {
+const wordingFor = ({ act = 'roll' }) => WORDING[act];
+class RolloutFailure extends src_failure/* Failure */.HR {
 	result;
 	cancelled;
 	constructor(facts, result, cancelled) {
 		super({ ...facts, isDiagnosed: true });
-		this.name = 'RollFailure';
+		this.name = 'RolloutFailure';
 		this.result = result;
 		this.cancelled = cancelled;
 	}
 	withFacts(more) {
-		return new RollFailure((0,src_failure/* replaceFacts */.sQ)(this.facts, more), this.result, this.cancelled);
+		return new RolloutFailure((0,src_failure/* replaceFacts */.sQ)(this.facts, more), this.result, this.cancelled);
 	}
 }
 const FIX_AND_RESUME = { next: `fix this problem and ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {}, fixFirst: '' };
-const rollFailure = (work, stop) => {
+const rolloutFailure = (engine, stop) => {
 	const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop;
-	const words = wordsForTask(work.task);
-	const touched = [...work.revertedLeftovers, stop.unsettled, ...(inHand ? [member] : [])];
-	const left = work.task.members.filter(({ name }) => remainingMembers(work).includes(name) && !touched.includes(name));
-	const names = (unconfirmed) => left.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name);
-	// An unconfirmed member does not count as untouched: its host may have reverted it by now.
+	const wording = wordingFor(engine.task);
+	const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(inHand ? [member] : [])];
+	const remaining = engine.task.members.filter(({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name));
+	const names = (unconfirmed) => remaining.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name);
+	// An unconfirmed member does not count as untouched: its host may have rolled back it by now.
 	const [unsettled, untouched] = [names(true), names(false)];
 	const states = [
 		state,
-		work.rolled.length > 0 ? `${words.finished}: ${work.rolled.join(', ')}` : words.none,
-		work.revertedLeftovers.length > 0
-			? `rolled back because an earlier run left it unconfirmed: ${work.revertedLeftovers.join(', ')}`
+		engine.changed.length > 0 ? `${wording.finished}: ${engine.changed.join(', ')}` : wording.none,
+		engine.rolledBackUnconfirmed.length > 0
+			? `rolled back because an earlier run left it unconfirmed: ${engine.rolledBackUnconfirmed.join(', ')}`
 			: undefined,
 		unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
 		untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
-		...[...work.driver.turns.unfinished.values()].map(roll_turn/* describeUnfinishedTurn */.CJ),
+		...[...engine.driver.turns.unfinished.values()].map(roll_turn/* describeUnfinishedTurn */.CJ),
 	].filter((clause) => clause !== undefined);
-	return new RollFailure({
+	return new RolloutFailure({
 		what,
 		where: member,
 		why: why && (0,src_failure/* withoutStop */.f6)(why),
@@ -773,20 +788,20 @@ const rollFailure = (work, stop) => {
 		cause,
 		kinds: stop.kinds,
 		member: stop.blames ?? (stop.shown ? undefined : member),
-		...nextStepAfter(work, stop),
-	}, { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched }, cancelled);
+		...nextStepAfter(engine, stop),
+	}, { rolled: [...engine.changed], reverted: reverted ? member : undefined, untouched }, cancelled);
 };
 const nextStepAfter = ({ slowMember, startingMember }, stop) => {
 	if (stop.cancelled)
 		return (0,src_failure/* stepIn */.eC)(stop) ?? src_failure/* RESUME */.IY;
 	const step = (0,src_failure/* stepIn */.eC)(stop) ?? FIX_AND_RESUME;
 	if (startingMember !== undefined) {
-		const longer = waitLonger(`${startingMember} was still starting and had not exited`);
+		const longer = waitLongerAdvice(`${startingMember} was still starting and had not exited`);
 		return { ...longer, next: `${longer.next}; otherwise ${step.next}` };
 	}
 	return slowMember === undefined ? step : (0,src_failure/* joinSteps */.c9)([diagnoseSlowMember(slowMember), step]);
 };
-const waitLonger = (situation) => ({
+const waitLongerAdvice = (situation) => ({
 	next: `${situation}: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest`,
 	nextRun: null,
 });
@@ -794,7 +809,7 @@ const diagnoseSlowMember = (member) => ({
 	next: `${member} answers but does not keep up, and the diagnose operation shows whether its disk or a link is slow`,
 	nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
 });
-const cancelledBefore = (work, what) => rollFailure(work, { what: `${(0,abort/* describeAbort */.e$)(work.signal)} before ${what}`, cancelled: true });
+const cancelledBefore = (engine, what) => rolloutFailure(engine, { what: `${(0,abort/* describeAbort */.e$)(engine.signal)} before ${what}`, cancelled: true });
 const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }) => ({
 	next: fixFirst === '' ? src_failure/* RUN_AGAIN */.Bs : (0,src_failure/* andThen */.hg)(fixFirst, src_failure/* RUN_AGAIN */.Bs),
 	nextRun,
@@ -815,23 +830,23 @@ var format = __webpack_require__(56622);
 // EXTERNAL MODULE: ./src/cluster/roll/history.ts
 var roll_history = __webpack_require__(2544);
 ;// CONCATENATED MODULE: ./src/engine/crash-gate.ts
-// The gate that stops a run if a member has restarted by itself after its turn. The other gates see only the
-// present, in which systemd has long since started such a member again.
+// The gate that stops a run if a member has crashed since its turn. The other gates see only the current
+// state, so they miss a crash after which systemd has already restarted etcd.
 
 
 
 
-const watchForCrashes = ({ task, crashWatch }, { member, sick }) => {
-	if (restartsMembers(task) && sick.every((name) => name === member))
+const watchForCrashes = ({ task, crashWatch }, { member, unhealthy }) => {
+	if (restartsMembers(task) && unhealthy.every((name) => name === member))
 		crashWatch.watch(member);
 };
-const crashStop = (work, turn) => {
-	const [member] = work.crashWatch.crashed;
-	if (member === undefined || (turn.sick.length > 0 && !work.task.minorUpgrade))
+const findCrashBlocker = (engine, turn) => {
+	const [member] = engine.crashWatch.crashed;
+	if (member === undefined || (turn.unhealthy.length > 0 && !engine.task.minorUpgrade))
 		return undefined;
-	const { upgradesFrom, stagesSettings } = work.task;
-	const rollBack = upgradesFrom === undefined ? roll_history/* ROLL_BACK_SETTINGS */.i_ : (0,roll_history/* rollBackVersion */.RJ)(upgradesFrom);
-	const change = upgradesFrom === undefined ? wordsForTask(work.task).act : 'upgrade';
+	const { upgradesFrom, stagesSettings } = engine.task;
+	const rollbackAdvice = upgradesFrom === undefined ? roll_history/* ROLL_BACK_SETTINGS */.i_ : (0,roll_history/* rollBackVersion */.RJ)(upgradesFrom);
+	const change = upgradesFrom === undefined ? wordingFor(engine.task).noun : 'upgrade';
 	return {
 		what: `${turn.member} was not touched`,
 		why: `etcd on ${member} has crashed since its ${change}`,
@@ -839,13 +854,13 @@ const crashStop = (work, turn) => {
 		kinds: ['crashed-since-change'],
 		...(upgradesFrom === undefined && !stagesSettings
 			? { next: `find the cause in the journal of ${member}, then ${src_failure/* RUN_AGAIN */.Bs}`, nextRun: {} }
-			: { next: (0,roll_history/* crashAdvice */.M1)(member, rollBack), nextRun: null }),
+			: { next: (0,roll_history/* crashAdvice */.M1)(member, rollbackAdvice), nextRun: null }),
 	};
 };
-const requireNoCrash = (work, turn) => {
-	const stop = crashStop(work, turn);
+const requireNoCrash = (engine, turn) => {
+	const stop = findCrashBlocker(engine, turn);
 	if (stop)
-		throw rollFailure(work, stop);
+		throw rolloutFailure(engine, stop);
 };
 
 // EXTERNAL MODULE: ./src/advised-command.ts
@@ -862,7 +877,7 @@ var evaluate = __webpack_require__(54908);
 
 
 const answerOr = (value, reason) => value === undefined ? { ok: false, reason } : { ok: true, value };
-const answersInView = ({ name, ready, status, reason }) => {
+const toEndpointAnswers = ({ name, ready, status, reason }) => {
 	const endpoint = status?.endpoint ?? name;
 	const healthy = { endpoint, healthy: true, took: '', tookMs: undefined, error: '', cause: '' };
 	const health = answerOr(ready ? healthy : undefined, reason || 'it serves no linearizable reads');
@@ -877,7 +892,7 @@ const evaluateSample = ({ member, view, signals }) => {
 		// The engine checks identities itself, because it knows which of them the run changes.
 		expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
 		answers: {
-			endpoints: queried.map(answersInView),
+			endpoints: queried.map(toEndpointAnswers),
 			members: answerOr(view.listed && { clusterId: '', memberId: '', members: view.listed }, unanswered),
 			alarms: answerOr(view.alarms, unanswered),
 		},
@@ -886,7 +901,7 @@ const evaluateSample = ({ member, view, signals }) => {
 };
 const errorFindings = ({ findings = [] }) => findings.filter(({ severity }) => severity === 'error');
 const errorKeys = ({ kind, members }) => (members.length > 0 ? members : ['*']).map((name) => `${kind} ${name}`);
-const baselineOf = (sample) => {
+const createBaseline = (sample) => {
 	const verdict = evaluateSample(sample);
 	const { clientPort } = sample.signals;
 	// A failed read is no evidence that an error existed, so it excuses none.
@@ -898,14 +913,14 @@ const baselineOf = (sample) => {
 			: [],
 	};
 };
-const uncheckedInSample = (sample) => evaluateSample(sample).unchecked ?? [];
+const uncheckedRules = (sample) => evaluateSample(sample).unchecked ?? [];
 const compareWithBaseline = (before, after) => {
 	const isNew = (error) => !before.excused.includes(error.kind) && errorKeys(error).some((key) => !before.excused.includes(key));
 	const errors = errorFindings(evaluateSample(after)).filter(isNew);
 	const port = compareClientPort(before, after);
 	return {
 		regressions: [...errors, ...(port.regressions ?? [])],
-		unchecked: [...uncheckedInSample(after), ...(port.unchecked ?? [])],
+		unchecked: [...uncheckedRules(after), ...(port.unchecked ?? [])],
 	};
 };
 const compareClientPort = ({ openAt: [oldAddress, ...oldListeners] }, { member, signals: { clientPort }, listeners = oldListeners }) => {
@@ -931,12 +946,12 @@ const compareClientPort = ({ openAt: [oldAddress, ...oldListeners] }, { member, 
 ;// CONCATENATED MODULE: ./src/engine/peers-with-tls.ts
 const PEERS_CANNOT_CONNECT = 'the other members cannot connect to it with TLS';
 const CONNECT_MS = 10_000;
-const requireConnectedPeers = async (work, member, others, latest = Infinity) => {
-	const { driver } = work;
-	const until = Math.min(driver.now() + CONNECT_MS, latest);
+const requireConnectedPeers = async (engine, member, others, deadline = Infinity) => {
+	const { driver } = engine;
+	const until = Math.min(driver.now() + CONNECT_MS, deadline);
 	for (let connected = 0; connected < others;) {
 		connected = await driver.connectedPeers(member);
-		if (connected < others && (driver.now() > until || work.cancelledAt !== undefined))
+		if (connected < others && (driver.now() > until || engine.cancelledAt !== undefined))
 			throw new Error(`${connected} of ${others} are connected; if its journal says "rejected connection", add the address that it names to certificate-sans`);
 	}
 };
@@ -960,13 +975,13 @@ const isBasedOnStatus = ({ condition }) => !CONDITIONS_WITHOUT_STATUS.has(condit
 const withEarlierReason = (last, earlier) => earlier === undefined || isBasedOnStatus(last)
 	? last
 	: { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` };
-const slowMemberIn = (view, index, { member }) => {
+const findSlowMember = (view, index, { member }) => {
 	if (member === undefined)
 		return undefined;
-	const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index });
+	const own = checkMember(view, { name: member, clusterId: '', memberId: undefined, index });
 	return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined;
 };
-const startingMemberIn = (view, verdict) => {
+const findStartingMember = (view, verdict) => {
 	const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member);
 	const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart');
 	return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined;
@@ -974,65 +989,69 @@ const startingMemberIn = (view, verdict) => {
 const cancelDeadline = ({ cancelledAt, policy }, began = -Infinity) => cancelledAt === undefined
 	? Infinity
 	: Math.min(Math.max(began, cancelledAt) + policy.cancelGraceMs, cancelledAt + (policy.cancelDeadlineMs ?? Infinity));
-const waitFor = async (work, judge, { until, steadyMs, closely, onCancel = 'stop', onPass }) => {
-	const { driver, policy } = work;
+const waitFor = async (engine, check, { until, steadyMs, closely, onCancel = 'stop', onPass }) => {
+	const { driver, policy } = engine;
 	// Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
 	// seems connected to it until its next dial fails.
 	const samples = steadyMs === undefined ? 1 : 2;
 	let passes = 0;
 	let view;
 	let verdict = notYet('not checked yet');
-	let answered;
-	let since;
+	let lastStatusRefusal;
+	let passingSince;
 	let slowMember;
 	const began = driver.now();
 	const deadline = () => onCancel === 'stop'
 		? until
-		: Math.min(until, cancelDeadline(work, onCancel === 'shorten' ? began : undefined));
-	const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0);
-	const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity);
+		: Math.min(until, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined));
+	const earliestPass = () => (passingSince ?? driver.now()) + (steadyMs ?? 0);
+	const isCancelledInSoak = () => Boolean(steadyMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity);
 	for (;;) {
-		const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten';
+		const cancelled = engine.cancelledAt !== undefined && onCancel !== 'shorten';
 		if (cancelled && (onCancel === 'stop' || isCancelledInSoak() || earliestPass() > deadline()))
 			return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled };
 		const started = driver.now();
 		try {
-			const seen = await observe(work, closely);
+			const seen = await observe(engine, closely);
 			view = seen.view;
-			verdict = judge(view, seen.index);
+			verdict = check(view, seen.index);
 			if (!verdict.ok)
-				slowMember = slowMemberIn(view, seen.index, verdict);
+				slowMember = findSlowMember(view, seen.index, verdict);
 		}
 		catch (error) {
 			verdict = notYet((0,src_failure/* errorClause */.Y7)(error));
 		}
-		recordVerdict(work, verdict);
+		recordVerdict(engine, verdict);
 		if (verdict.ok) {
-			answered = undefined;
-			if (since === undefined)
+			lastStatusRefusal = undefined;
+			if (passingSince === undefined)
 				onPass?.(started);
-			since ??= started;
+			passingSince ??= started;
 			passes += 1;
 			// Only the time between the start of the first observation and the start of this one is known to be
 			// healthy.
-			if (passes >= samples && started - since >= (steadyMs ?? 0))
+			if (passes >= samples && started - passingSince >= (steadyMs ?? 0))
 				return { verdict, view, cancelled: false };
 		}
 		else {
-			since = undefined;
+			passingSince = undefined;
 			passes = 0;
 			if (isBasedOnStatus(verdict))
-				answered = verdict;
+				lastStatusRefusal = verdict;
 			if (verdict.final)
 				return { verdict, view, cancelled: false };
 		}
 		if (driver.now() + policy.pollMs > deadline()) {
-			work.slowMember ??= slowMember;
-			work.startingMember ??= startingMemberIn(view, verdict);
+			engine.slowMember ??= slowMember;
+			engine.startingMember ??= findStartingMember(view, verdict);
 			const unsteady = notYet('it was healthy, but not long enough before the deadline');
-			return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled };
+			return {
+				verdict: verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusRefusal),
+				view,
+				cancelled,
+			};
 		}
-		await driver.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal);
+		await driver.sleep(policy.pollMs, engine.signal.aborted ? undefined : engine.signal);
 	}
 };
 const retry = async ({ driver, policy }, call, { shouldStop, everyMs = policy.pollMs, wake, onRetry }) => {
@@ -1049,14 +1068,14 @@ const retry = async ({ driver, policy }, call, { shouldStop, everyMs = policy.po
 	}
 };
 const whyUnhealthy = async ({ driver }, member, reason, seen) => {
-	let words = exit_reason/* NO_EXIT_REASON */.yc;
+	let exitReason = exit_reason/* NO_EXIT_REASON */.yc;
 	try {
-		words = await driver.lastWords(member);
+		exitReason = await driver.readExitReason(member);
 	}
 	catch (error) {
 		driver.say((0,src_failure/* errorSentence */.O8)(error));
 	}
-	const { ended, said, lastWarning: logged = said } = words;
+	const { ended, said, lastWarning: logged = said } = exitReason;
 	const state = seen && findMember(seen, member)?.activeState;
 	// The journal explains nothing if etcd is running, or if no observation has followed the restart.
 	if (state === undefined || state === '' || state === 'active')
@@ -1076,10 +1095,10 @@ const whyUnhealthy = async ({ driver }, member, reason, seen) => {
 
 
 
-const turnBeforeSoak = (work, member) => {
-	const { act = 'roll' } = work.task;
-	const { hasBeforeHook = false, hasAfterHook = false } = work.policy;
-	const earlier = work.driver.turns.unfinished.get(member);
+const markerBeforeSoak = (engine, member) => {
+	const { act = 'roll' } = engine.task;
+	const { hasBeforeHook = false, hasAfterHook = false } = engine.policy;
+	const earlier = engine.driver.turns.unfinished.get(member);
 	if (act === 'renew')
 		return undefined;
 	return {
@@ -1090,59 +1109,60 @@ const turnBeforeSoak = (work, member) => {
 		mayBeDrained: (hasBeforeHook && hasAfterHook) || earlier?.mayBeDrained === true,
 	};
 };
-const pendingSoak = (work, member) => work.policy.soakMs > 0 && !work.driver.turns.unfinished.get(member)?.needsSoak
-	? turnBeforeSoak(work, member)
+const pendingSoakMarker = (engine, member) => engine.policy.soakMs > 0 && !engine.driver.turns.unfinished.get(member)?.needsSoak
+	? markerBeforeSoak(engine, member)
 	: undefined;
-const updateMarker = async (work, member, update) => {
+const updateMarker = async (engine, member, update) => {
 	try {
-		await callKeepingCachedView(work, update);
+		await callKeepingCachedView(engine, update);
 	}
 	catch (cause) {
 		const what = 'the progress of its turn could not be recorded';
-		throw rollFailure(work, { what, member, shown: true, ...causeFacts(cause), cause });
+		throw rolloutFailure(engine, { what, member, shown: true, ...causeFacts(cause), cause });
 	}
 };
-const recordTurnBegun = async (work, member) => {
-	const turn = work.policy.hasAfterHook && turnBeforeSoak(work, member);
+const recordTurnBegun = async (engine, member) => {
+	const turn = engine.policy.hasAfterHook && markerBeforeSoak(engine, member);
 	if (turn)
-		await updateMarker(work, member, () => work.driver.turns.save(turn));
+		await updateMarker(engine, member, () => engine.driver.turns.save(turn));
 };
-const recordSoakPassed = async (work, member) => {
-	const { turns } = work.driver;
+const recordSoakPassed = async (engine, member) => {
+	const { turns } = engine.driver;
 	const turn = turns.unfinished.get(member);
 	if (turn?.needsSoak && turn.needsHook)
-		await updateMarker(work, member, () => turns.save({ ...turn, needsSoak: false }));
+		await updateMarker(engine, member, () => turns.save({ ...turn, needsSoak: false }));
 };
-const recordTurnEnded = async (work, member) => {
-	const { turns } = work.driver;
+const recordTurnEnded = async (engine, member) => {
+	const { turns } = engine.driver;
 	const turn = turns.unfinished.get(member);
-	const hasLeft = work.task.members.some(({ name, leaves }) => name === member && leaves !== undefined);
-	if (turn && (work.policy.hasAfterHook || hasLeft || !(0,roll_turn/* waitsForHook */.ju)(turn)))
-		await updateMarker(work, member, () => turns.delete(member));
+	const hasLeft = engine.task.members.some(({ name, leaves }) => name === member && leaves !== undefined);
+	if (turn && (engine.policy.hasAfterHook || hasLeft || !(0,roll_turn/* waitsForHook */.ju)(turn)))
+		await updateMarker(engine, member, () => turns.delete(member));
 };
-const soakMember = async (work, member, { judge, busyMs = 0, soakMs = work.policy.soakMs }) => {
-	const { driver, policy } = work;
-	enterPhase(work, member, 'join');
-	const waited = await waitFor(work, judge, {
+const soakMember = async (engine, member, { check, busyMs = 0, soakMs = engine.policy.soakMs }) => {
+	const { driver, policy } = engine;
+	enterPhase(engine, member, 'join');
+	const waited = await waitFor(engine, check, {
 		until: driver.now() + busyMs + policy.timeoutMs + soakMs,
 		steadyMs: soakMs,
 		closely: [member],
 		onCancel: 'finish',
-		onPass: (at) => enterPhase(work, member, 'soak', at),
+		onPass: (at) => enterPhase(engine, member, 'soak', at),
 	});
 	const isUnreachable = waited.view !== undefined && isHostUnreachable(waited.view, member);
-	const turn = waited.verdict.ok || isUnreachable ? undefined : pendingSoak(work, member);
+	const turn = waited.verdict.ok || isUnreachable ? undefined : pendingSoakMarker(engine, member);
 	if (turn)
 		await driver.turns
 			.save(turn)
-			.catch((error) => work.listener.leftOut?.(`the next run will not repeat the soak of ${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
+			.catch((error) => engine.listener.skipped?.(`the next run will not repeat the soak of ${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 	return waited;
 };
 
-;// CONCATENATED MODULE: ./src/engine/revert.ts
-// A member's change is confirmed, or its host reverts it. Before a member is stopped, its files are kept on
-// its host, and a systemd timer is started that restores them. Confirming stops the timer. One script serves
-// the timer, the engine's own revert and the next boot. It retries until it succeeds, and never touches data.
+;// CONCATENATED MODULE: ./src/engine/rollback.ts
+// Every change of a member is either confirmed or rolled back. Before a member is stopped, its host saves the
+// old files and starts a systemd timer that restores them. Confirming stops the timer. The timer, the
+// engine's own rollback and the next boot all run the same script, which retries until it succeeds and never
+// touches data.
 
 
 
@@ -1154,12 +1174,12 @@ const soakMember = async (work, member, { judge, busyMs = 0, soakMs = work.polic
 
 
 
-const sendConfirmation = async (work, { member, armedUntil }, { done, isSoaked = false } = {}) => {
-	const { driver } = work;
-	const turn = isSoaked ? undefined : pendingSoak(work, member);
+const sendConfirmation = async (engine, { member, armedUntil }, { journalEntry, isSoaked = false } = {}) => {
+	const { driver } = engine;
+	const turn = isSoaked ? undefined : pendingSoakMarker(engine, member);
 	const began = driver.now();
-	const outcome = await retry(work, () => driver.disarm(member, done, turn), {
-		shouldStop: () => driver.now() > Math.min(armedUntil, cancelDeadline(work, began)),
+	const outcome = await retry(engine, () => driver.disarm(member, journalEntry, turn), {
+		shouldStop: () => driver.now() > Math.min(armedUntil, cancelDeadline(engine, began)),
 		onRetry: (error) => driver.say(`${member}: the confirmation may not have arrived, sending it again: ${(0,src_failure/* errorSentence */.O8)(error)}`),
 	}).catch(() => 'unknown');
 	if (turn && outcome === 'confirmed')
@@ -1168,14 +1188,14 @@ const sendConfirmation = async (work, { member, armedUntil }, { done, isSoaked =
 };
 const ATTEMPTS = 3;
 const RESERVE_MS = 15_000;
-const revertAndExplain = async (work, pending, { what, why: reason, blames, cause, seen, started = true }) => {
+const rollBackAndExplain = async (engine, pending, { what, why: reason, blames, cause, seen, started = true }) => {
 	const { member } = pending;
-	endPhase(work, false);
-	const cancelled = work.cancelledAt !== undefined;
-	const silent = seen !== undefined && isHostUnreachable(seen, member);
+	endPhase(engine, false);
+	const cancelled = engine.cancelledAt !== undefined;
+	const isUnreachable = seen !== undefined && isHostUnreachable(seen, member);
 	// A cancelled run has no time to read the journal, and before the restart there is nothing new in it.
-	const shown = started && !cancelled && !silent && reason !== undefined;
-	const why = shown ? await whyUnhealthy(work, member, reason, seen) : reason;
+	const shown = started && !cancelled && !isUnreachable && reason !== undefined;
+	const why = shown ? await whyUnhealthy(engine, member, reason, seen) : reason;
 	const stop = {
 		what,
 		why,
@@ -1186,60 +1206,67 @@ const revertAndExplain = async (work, pending, { what, why: reason, blames, caus
 		shown,
 		cancelled: cancelled && reason === undefined,
 	};
-	if (isPastPointOfNoReturn(work, pending, seen)) {
-		const kept = (await sendConfirmation(work, pending)) === 'confirmed';
-		return rollFailure(work, {
+	if (isPastPointOfNoReturn(engine, pending, seen)) {
+		const kept = (await sendConfirmation(engine, pending)) === 'confirmed';
+		return rolloutFailure(engine, {
 			...stop,
 			state: `it was not rolled back because the cluster has moved to ${seen?.clusterVersion} and rejects the previous version${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
 		});
 	}
-	// Once the timer runs, a revert restarts any new process, whether this run or systemd has started it.
+	// Once the timer is armed, a rollback restarts any new process, whether this run or systemd started it.
 	const mayRestart = started || pending.pid !== undefined;
-	const obstacle = mayRestart ? await findRevertObstacle(work, pending) : undefined;
-	if (obstacle?.silent)
-		return rollFailure(work, { ...stop, state: `its host does not answer; ${describeTimer(work, pending)}` });
+	const obstacle = mayRestart ? await findRollbackObstacle(engine, pending) : undefined;
+	if (obstacle?.isUnreachable)
+		return rolloutFailure(engine, {
+			...stop,
+			state: `its host does not answer; ${describeTimer(engine, pending)}`,
+		});
 	if (obstacle) {
-		const kept = (await sendConfirmation(work, pending)) === 'confirmed';
-		return rollFailure(work, {
+		const kept = (await sendConfirmation(engine, pending)) === 'confirmed';
+		return rolloutFailure(engine, {
 			...stop,
 			blames: obstacle.member,
 			state: `it is running and was not rolled back, because that would take a second member down while another one is unhealthy (${obstacle.reason})${kept ? '' : '; the rollback timer on its host could not be stopped and may still roll it back'}`,
 		});
 	}
-	enterPhase(work, member, 'revert');
-	const error = await tryRevert(work, member);
+	enterPhase(engine, member, 'revert');
+	const error = await tryRollBack(engine, member);
 	if (error !== undefined) {
-		return rollFailure(work, {
+		return rolloutFailure(engine, {
 			...stop,
-			state: `it could not be rolled back (${error}); ${describeTimer(work, pending)}`,
+			state: `it could not be rolled back (${error}); ${describeTimer(engine, pending)}`,
 		});
 	}
-	await pending.afterRevert?.();
-	const state = await awaitAndDescribeRevert(work, pending);
-	endPhase(work, work.currentPhase?.verdict?.ok === true);
-	return rollFailure(work, { ...stop, reverted: true, state });
+	await pending.afterRollback?.();
+	const state = await awaitAndDescribeRollback(engine, pending);
+	endPhase(engine, engine.currentPhase?.verdict?.ok === true);
+	return rolloutFailure(engine, { ...stop, reverted: true, state });
 };
 const describeTimer = ({ driver }, { armedUntil }) => `its host rolls it back automatically within ${(0,format/* formatDuration */.a3)(Math.max(0, armedUntil - driver.now()))}`;
-const findRevertObstacle = async (work, { member, armedUntil, pid }) => {
-	const judge = (view, index) => {
+const findRollbackObstacle = async (engine, { member, armedUntil, pid }) => {
+	const check = (view, index) => {
 		if (pid && pid === findMember(view, member)?.mainPid)
 			return PASSED;
-		const sick = unhealthyMembers(work, view, index);
-		const other = sick.find((each) => each.member !== member);
-		const fails = sick.some((each) => each.member === member) && !isHostUnreachable(view, member);
-		return other === undefined || fails ? PASSED : { ok: false, ...other, final: false };
+		const unhealthy = unhealthyMembers(engine, view, index);
+		const other = unhealthy.find((each) => each.member !== member);
+		const isUnhealthy = unhealthy.some((each) => each.member === member) && !isHostUnreachable(view, member);
+		return other === undefined || isUnhealthy ? PASSED : { ok: false, ...other, final: false };
 	};
 	const wait = { until: armedUntil - RESERVE_MS, closely: [member], onCancel: 'shorten' };
-	const { verdict, view } = await waitFor(work, judge, wait);
+	const { verdict, view } = await waitFor(engine, check, wait);
 	if (verdict.ok || !view)
 		return undefined;
-	return { reason: describeRefusal(verdict), member: verdict.member, silent: isHostUnreachable(view, member) };
+	return {
+		reason: describeRefusal(verdict),
+		member: verdict.member,
+		isUnreachable: isHostUnreachable(view, member),
+	};
 };
-const awaitAndDescribeRevert = async (work, { member, version }) => {
-	const { driver, policy, task, ids } = work;
-	const want = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
-	const steady = work.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
-	const { verdict, view } = await waitFor(work, steadyMemberCheck(work, want), {
+const awaitAndDescribeRollback = async (engine, { member, version }) => {
+	const { driver, policy, task, ids } = engine;
+	const required = { name: member, clusterId: task.clusterId, memberId: ids.get(member), version };
+	const steady = engine.cancelledAt === undefined ? { steadyMs: policy.soakMs } : {};
+	const { verdict, view } = await waitFor(engine, steadyMemberCheck(engine, required), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
 		...steady,
 		closely: [member],
@@ -1248,75 +1275,81 @@ const awaitAndDescribeRevert = async (work, { member, version }) => {
 	await driver.audit(member, roll_history/* ROLLED_BACK_ENTRY */.Wq).catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
 	if (!verdict.ok) {
 		const { reason, final } = verdict;
-		const why = work.cancelledAt === undefined ? await whyUnhealthy(work, member, reason, view) : reason;
+		const why = engine.cancelledAt === undefined ? await whyUnhealthy(engine, member, reason, view) : reason;
 		return `it was rolled back, but ${final ? 'is still not healthy' : 'is not healthy yet'}: ${(0,src_failure/* withoutStop */.f6)(why)}`;
 	}
 	return `it was rolled back and is healthy${version === undefined ? '' : ` with ${version}`}`;
 };
-const callWithRetries = (work, call) => retry(work, call, { shouldStop: (attempt) => attempt === ATTEMPTS });
-const tryRevert = (work, member) => callWithRetries(work, () => work.driver.revert(member)).then(() => undefined, src_failure/* errorClause */.Y7);
-const isPastPointOfNoReturn = (work, { member, version }, seen) => {
-	if (!work.task.minorUpgrade || version === undefined)
+const callWithRetries = (engine, call) => retry(engine, call, { shouldStop: (attempt) => attempt === ATTEMPTS });
+const tryRollBack = (engine, member) => callWithRetries(engine, () => engine.driver.rollBack(member)).then(() => undefined, src_failure/* errorClause */.Y7);
+const isPastPointOfNoReturn = (engine, { member, version }, seen) => {
+	if (!engine.task.minorUpgrade || version === undefined)
 		return false;
-	const asked = (0,cluster_version/* minorOf */.Hs)(targetVersion(work, member));
-	return (0,cluster_version/* minorOf */.Hs)(version) !== asked && (0,cluster_version/* minorOf */.Hs)(seen?.clusterVersion ?? '') === asked;
+	const targetMinor = (0,cluster_version/* minorOf */.Hs)(targetVersion(engine, member));
+	return (0,cluster_version/* minorOf */.Hs)(version) !== targetMinor && (0,cluster_version/* minorOf */.Hs)(seen?.clusterVersion ?? '') === targetMinor;
 };
 const STILL_UNCONFIRMED = 'an earlier run left it unconfirmed, and this run could not confirm it either';
-const settleUnconfirmedMembers = async (work, then) => {
-	const { driver, policy } = work;
+const resolveUnconfirmedMembers = async (engine, afterwards) => {
+	const { driver, policy } = engine;
 	const until = driver.now() + policy.timeoutMs;
-	const { verdict, view, cancelled } = await waitFor(work, judgeHostsRespond, { until });
+	const { verdict, view, cancelled } = await waitFor(engine, checkHostsRespond, { until });
 	if (cancelled)
-		throw cancelledBefore(work, 'the rolling restart began');
+		throw cancelledBefore(engine, 'the rolling restart began');
 	if (!verdict.ok) {
 		const what = 'cannot check whether an earlier run left it unconfirmed';
-		throw rollFailure(work, { what, ...refusalFacts(verdict) });
+		throw rolloutFailure(engine, { what, ...refusalFacts(verdict) });
 	}
 	for (const seen of view?.members ?? []) {
 		const { name, armed } = seen;
 		// The timer may have fired since the task was built. The host reports that when it is disarmed.
-		const unconfirmed = work.task.members.some((member) => member.name === name && member.unconfirmed);
+		const unconfirmed = engine.task.members.some((member) => member.name === name && member.unconfirmed);
 		if (!armed && !unconfirmed)
 			continue;
-		if (work.signal.aborted)
-			throw cancelledBefore(work, `an earlier run's change of ${name} was confirmed or rolled back`);
-		enterPhase(work, name, 'earlier run');
+		if (engine.signal.aborted)
+			throw cancelledBefore(engine, `an earlier run's change of ${name} was confirmed or rolled back`);
+		enterPhase(engine, name, 'earlier run');
 		driver.say(`${name} was left unconfirmed by an earlier run`);
 		// The timer's real deadline is unknown here. The host's response to `disarm` decides.
 		const armedUntil = driver.now() + policy.timeoutMs + policy.soakMs;
 		const pending = { member: name, version: undefined, armedUntil };
-		if (!doneMembers(work).includes(name)) {
-			await revertWhenSafe(work, pending);
+		if (!doneMembers(engine).includes(name)) {
+			await rollBackWhenSafe(engine, pending);
 			continue;
 		}
-		const outcome = await settleLeftover(work, pending, seen);
+		const outcome = await resolveEarlierChange(engine, pending, seen);
 		if (outcome === 'confirmed')
 			continue;
 		const why = outcome === 'reverted'
 			? 'its host has rolled it back since'
 			: 'it was rolled back because its process is older than the change, so the change cannot be checked';
-		if (then === 'continue')
-			throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: name, inHand: true, reverted: true });
+		if (afterwards === 'continue')
+			throw rolloutFailure(engine, {
+				what: STILL_UNCONFIRMED,
+				why,
+				member: name,
+				inHand: true,
+				reverted: true,
+			});
 		if (outcome === 'reverted')
-			await recordRevert(work, pending);
+			await recordRollback(engine, pending);
 		else
-			await recordCertificateRevert(work, name);
+			await recordCertificateRollback(engine, name);
 	}
 };
-const judgeHostsRespond = ({ members }) => {
-	const silent = members.find(({ activeState }) => activeState === '');
-	if (!silent)
+const checkHostsRespond = ({ members }) => {
+	const unreachable = members.find(({ activeState }) => activeState === '');
+	if (!unreachable)
 		return PASSED;
-	const { name, reason } = silent;
+	const { name, reason } = unreachable;
 	return { ok: false, reason: reason || 'its host does not answer', member: name, final: false };
 };
-const settleLeftover = async (work, pending, { mainPid, subState }) => {
-	const { driver, task } = work;
+const resolveEarlierChange = async (engine, pending, { mainPid, subState }) => {
+	const { driver, task } = engine;
 	const { member } = pending;
 	// Without this answer, the health of an old process could confirm a certificate that it has never used.
-	const change = await callWithRetries(work, async () => driver.leftChange?.(member)).catch((cause) => {
+	const change = await callWithRetries(engine, async () => driver.inspectUnconfirmed?.(member)).catch((cause) => {
 		const state = 'its host rolls it back automatically when its timer fires';
-		throw rollFailure(work, {
+		throw rolloutFailure(engine, {
 			what: STILL_UNCONFIRMED,
 			why: (0,src_failure/* errorClause */.Y7)(cause),
 			member,
@@ -1326,90 +1359,90 @@ const settleLeftover = async (work, pending, { mainPid, subState }) => {
 		});
 	});
 	const startedWithoutQuorum = change === 'started' && task.clusterId === '';
-	const runs = mainPid !== 0 && !subState.startsWith('auto-restart');
-	if (startedWithoutQuorum && runs)
-		return confirmLeftover(work, pending);
+	const isRunning = mainPid !== 0 && !subState.startsWith('auto-restart');
+	if (startedWithoutQuorum && isRunning)
+		return confirmEarlierChange(engine, pending);
 	if (!startedWithoutQuorum && change !== 'same-process')
-		return soakAndConfirm(work, pending);
-	await revertLeftover(work, member);
+		return soakAndConfirm(engine, pending);
+	await rollBackEarlierChange(engine, member);
 	return 'taken back';
 };
-const soakAndConfirm = async (work, pending) => {
-	const { driver, policy } = work;
+const soakAndConfirm = async (engine, pending) => {
+	const { driver, policy } = engine;
 	const { member } = pending;
-	const waited = await waitFor(work, steadyMemberCheck(work, memberRequirements(work, member)), {
+	const waited = await waitFor(engine, steadyMemberCheck(engine, memberRequirements(engine, member)), {
 		until: driver.now() + policy.timeoutMs + policy.soakMs,
 		steadyMs: policy.soakMs,
 	});
 	if (waited.cancelled)
-		throw cancelledBefore(work, `an earlier run's change of ${member} was confirmed`);
+		throw cancelledBefore(engine, `an earlier run's change of ${member} was confirmed`);
 	const { verdict, view } = waited;
 	const fired = view && !isHostUnreachable(view, member) && findMember(view, member)?.armed === false;
 	if (!verdict.ok && fired) {
-		await revertLeftover(work, member);
+		await rollBackEarlierChange(engine, member);
 		return 'reverted';
 	}
 	if (!verdict.ok) {
 		const what = `${member} did not become healthy after an earlier run left it unconfirmed`;
-		throw await revertAndExplain(work, pending, { what, why: verdict.reason, seen: view });
+		throw await rollBackAndExplain(engine, pending, { what, why: verdict.reason, seen: view });
 	}
-	if (work.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
+	if (engine.task.members.some(({ name, gotPeerTls }) => name === member && gotPeerTls)) {
 		const others = view?.members.filter(({ name, status }) => name !== member && status !== undefined) ?? [];
-		await requireConnectedPeers(work, member, others.length).catch(async (cause) => {
+		await requireConnectedPeers(engine, member, others.length).catch(async (cause) => {
 			const what = `an earlier run left it unconfirmed, and ${PEERS_CANNOT_CONNECT}`;
-			throw await revertAndExplain(work, pending, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
+			throw await rollBackAndExplain(engine, pending, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
 		});
 	}
 	const version = view && findMember(view, member)?.status?.version;
-	const outcome = await confirmLeftover(work, pending, version && `${roll_history/* ROLLOUT_ENTRY */.nX} ${version}`);
+	const outcome = await confirmEarlierChange(engine, pending, version && `${roll_history/* ROLLOUT_ENTRY */.nX} ${version}`);
 	if (outcome === 'confirmed')
-		await recordSoakPassed(work, member);
+		await recordSoakPassed(engine, member);
 	return outcome;
 };
-const confirmLeftover = async (work, pending, done) => {
-	const outcome = await sendConfirmation(work, pending, { done, isSoaked: true });
+const confirmEarlierChange = async (engine, pending, journalEntry) => {
+	const outcome = await sendConfirmation(engine, pending, { journalEntry, isSoaked: true });
 	if (outcome !== 'unknown')
 		return outcome;
 	const why = 'its host did not answer';
-	throw rollFailure(work, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true });
+	throw rolloutFailure(engine, { what: STILL_UNCONFIRMED, why, member: pending.member, inHand: true });
 };
-const revertWhenSafe = async (work, pending) => {
-	const { driver, policy } = work;
+const rollBackWhenSafe = async (engine, pending) => {
+	const { driver, policy } = engine;
 	const { member } = pending;
 	const until = driver.now() + policy.timeoutMs;
-	const rest = judgeAllExcept(work, [member]);
+	const checkOthers = clusterCheckExcept(engine, [member]);
 	// A member in a crash loop may serve again at any time, so this is decided at every observation.
-	const judge = (view, index) => !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
+	const check = (view, index) => !isHostUnreachable(view, member) && findMember(view, member)?.status === undefined
 		? PASSED
-		: rest(view, index);
-	const { verdict, cancelled } = await waitFor(work, judge, { until });
+		: checkOthers(view, index);
+	const { verdict, cancelled } = await waitFor(engine, check, { until });
 	if (cancelled)
-		throw cancelledBefore(work, `an earlier run's change of ${member} was rolled back`);
+		throw cancelledBefore(engine, `an earlier run's change of ${member} was rolled back`);
 	if (!verdict.ok) {
-		throw rollFailure(work, {
+		throw rolloutFailure(engine, {
 			what: `an earlier run left ${member} unconfirmed, and it cannot be rolled back while the cluster is not healthy`,
 			...refusalFacts(verdict),
 			unsettled: member,
 			state: `the host of ${member} rolls it back automatically when its timer fires`,
 		});
 	}
-	await revertLeftover(work, member);
-	await recordRevert(work, pending);
+	await rollBackEarlierChange(engine, member);
+	await recordRollback(engine, pending);
 };
-const revertLeftover = async (work, member) => {
-	const error = await tryRevert(work, member);
+const rollBackEarlierChange = async (engine, member) => {
+	const error = await tryRollBack(engine, member);
 	if (error === undefined)
 		return;
 	const what = 'an earlier run left it unconfirmed, and it could not be rolled back';
-	throw rollFailure(work, { what, member, inHand: true, why: error });
+	throw rolloutFailure(engine, { what, member, inHand: true, why: error });
 };
-const recordRevert = async (work, pending) => {
-	work.revertedLeftovers.push(pending.member);
-	work.driver.say(`${pending.member}: ${await awaitAndDescribeRevert(work, pending)}`);
+const recordRollback = async (engine, pending) => {
+	engine.rolledBackUnconfirmed.push(pending.member);
+	engine.driver.say(`${pending.member}: ${await awaitAndDescribeRollback(engine, pending)}`);
 };
-const recordCertificateRevert = async (work, member) => {
-	const { driver } = work;
-	work.revertedLeftovers.push(member);
+const recordCertificateRollback = async (engine, member) => {
+	const { driver } = engine;
+	engine.rolledBackUnconfirmed.push(member);
 	driver.say(`${member}: the new certificate was rolled back because it is unknown whether the other members accept it`);
 	await driver.audit(member, roll_history/* ROLLED_BACK_ENTRY */.Wq).catch((error) => driver.say((0,src_failure/* errorSentence */.O8)(error)));
 };
@@ -1430,119 +1463,119 @@ const recordCertificateRevert = async (work, member) => {
 
 const RETRY_MS = 500;
 const hasRegressionGate = ({ driver, task }) => driver.health !== undefined && restartsMembers(task);
-const sampleHostBeforeRestart = async (work, member) => {
-	if (!hasRegressionGate(work))
+const sampleHostBeforeRestart = async (engine, member) => {
+	if (!hasRegressionGate(engine))
 		return undefined;
-	enterPhase(work, member, 'gate');
-	return readGateSignals(work, member);
+	enterPhase(engine, member, 'gate');
+	return readGateSignals(engine, member);
 };
-const readGateSignals = (work, member) => callKeepingCachedView(work, async () => {
-	const reading = await work.driver.health.read(member);
+const readGateSignals = (engine, member) => callKeepingCachedView(engine, async () => {
+	const reading = await engine.driver.health.read(member);
 	// One lost response must not disable the comparison.
 	const isIncomplete = [reading.signals.clientPort, reading.signals.host].some((answer) => answer?.ok === false);
-	return isIncomplete && !work.signal.aborted ? work.driver.health.read(member) : reading;
+	return isIncomplete && !engine.signal.aborted ? engine.driver.health.read(member) : reading;
 });
-const recordBaseline = async (work, member, view, host) => {
+const recordBaseline = async (engine, member, view, host) => {
 	const sample = { ...host, member, view };
-	const earlier = work.savedBaselines.get(member);
-	const watch = { member, baseline: earlier ?? baselineOf(sample), unchecked: uncheckedInSample(sample) };
-	work.healthWatch = watch;
-	// Without a rollback, the damage also stays if this run is killed or stops at another gate.
-	const isIrreversible = work.task.act === 'restart' || work.task.act === 'reboot';
-	// A repair has not read the marker files, and must not overwrite one.
-	if (isIrreversible && work.hasLoadedBaselines)
-		await persistBaseline(work, watch);
+	const earlier = engine.savedBaselines.get(member);
+	const watch = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) };
+	engine.healthWatch = watch;
+	// Without a rollback, the baseline must also survive if this run is killed or stops at another gate.
+	const isIrreversible = engine.task.act === 'restart' || engine.task.act === 'reboot';
+	// During a repair the marker files have not been loaded, and an existing one must not be overwritten.
+	if (isIrreversible && engine.hasLoadedBaselines)
+		await persistBaseline(engine, watch);
 };
-const revertIfRegressed = async (work, pending) => {
-	const { healthWatch: watch, driver, policy } = work;
+const rollBackIfRegressed = async (engine, pending) => {
+	const { healthWatch: watch, driver, policy } = engine;
 	if (!watch)
 		return;
 	const isOwn = concernsMember(watch.member);
 	const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS);
-	const regressions = await waitForBaseline(work, watch, isOwn, until);
-	// A member whose data files are gone would not start again, so only the end of its turn stops the run.
+	const regressions = await waitForBaseline(engine, watch, isOwn, until);
+	// A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
 	if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing'))
 		return;
-	await persistBaseline(work, watch);
-	const { what, why, kinds, next, nextRun } = regressionFacts(work, watch, regressions);
-	const failure = await revertAndExplain(work, pending, { what, why });
-	if (work.signal.aborted || failure.result.reverted === undefined)
+	await persistBaseline(engine, watch);
+	const { what, why, kinds, next, nextRun } = regressionFacts(engine, watch, regressions);
+	const failure = await rollBackAndExplain(engine, pending, { what, why });
+	if (engine.signal.aborted || failure.result.reverted === undefined)
 		throw failure.withFacts({ kinds, next, nextRun });
-	if (remainingRegressions(regressions, await compareHealthNow(work, watch), isOwn).length > 0)
+	if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isOwn).length > 0)
 		throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` });
-	await dropBaseline(work, watch.member);
+	await dropBaseline(engine, watch.member);
 	throw failure.withFacts({
 		kinds,
 		...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
 	});
 };
-const requireNoRegression = async (work, sick) => {
-	const { healthWatch: watch } = work;
+const requireNoRegression = async (engine, unhealthy) => {
+	const { healthWatch: watch } = engine;
 	if (!watch)
 		return;
 	// During a repair, errors of the other members only become visible as the quorum returns.
-	const isRelevant = sick.length > 0 ? concernsMember(watch.member) : () => true;
-	await requireBaseline(work, watch, dueBeforeHook(work, isRelevant));
+	const isRelevant = unhealthy.length > 0 ? concernsMember(watch.member) : () => true;
+	await requireBaseline(engine, watch, exceptPortIfHookFollows(engine, isRelevant));
 };
-const requireReopenedPort = async (work, member) => {
-	const watch = work.deferredWatches.get(member);
+const requireReopenedPort = async (engine, member) => {
+	const watch = engine.deferredWatches.get(member);
 	if (!watch)
 		return;
-	work.deferredWatches.delete(member);
-	await requireBaseline(work, { ...watch, reading: undefined }, concernsMember(member));
+	engine.deferredWatches.delete(member);
+	await requireBaseline(engine, { ...watch, reading: undefined }, concernsMember(member));
 };
-const requireBaseline = async (work, watch, isRelevant) => {
-	const regressions = await waitForBaseline(work, watch, isRelevant);
+const requireBaseline = async (engine, watch, isRelevant) => {
+	const regressions = await waitForBaseline(engine, watch, isRelevant);
 	if (regressions.length === 0)
-		return acceptOrDefer(work, watch);
-	await persistBaseline(work, watch);
+		return acceptOrDefer(engine, watch);
+	await persistBaseline(engine, watch);
 	const state = 'it is running, and no other member is restarted until this is fixed';
-	throw rollFailure(work, { ...regressionFacts(work, watch, regressions), state });
+	throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), state });
 };
-const requireNoEarlierRegression = async (work, { next, unfinished = [] }) => {
-	if (!hasRegressionGate(work))
+const requireNoEarlierRegression = async (engine, { next, unfinished = [] }) => {
+	if (!hasRegressionGate(engine))
 		return;
-	if (!work.hasLoadedBaselines)
-		await loadSavedBaselines(work);
-	for (const [member, baseline] of work.savedBaselines) {
+	if (!engine.hasLoadedBaselines)
+		await loadSavedBaselines(engine);
+	for (const [member, baseline] of engine.savedBaselines) {
 		if (member === next)
 			continue;
 		const watch = { member, baseline, unchecked: [] };
 		const isOwn = concernsMember(member);
-		const isRelevant = unfinished.includes(member) ? dueBeforeHook(work, isOwn) : isOwn;
-		const regressions = await waitForBaseline(work, watch, isRelevant);
+		const isRelevant = unfinished.includes(member) ? exceptPortIfHookFollows(engine, isOwn) : isOwn;
+		const regressions = await waitForBaseline(engine, watch, isRelevant);
 		if (regressions.length > 0) {
 			const what = `${member} still has a problem that began when an earlier run restarted it`;
-			throw rollFailure(work, { ...regressionFacts(work, watch, regressions), what });
+			throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), what });
 		}
-		await acceptOrDefer(work, watch);
+		await acceptOrDefer(engine, watch);
 	}
-	if (work.signal.aborted)
-		throw cancelledBefore(work, 'the next member was touched');
+	if (engine.signal.aborted)
+		throw cancelledBefore(engine, 'the next member was touched');
 };
-const loadSavedBaselines = async (work) => {
+const loadSavedBaselines = async (engine) => {
 	try {
-		const saved = await callKeepingCachedView(work, () => work.driver.health.load());
+		const saved = await callKeepingCachedView(engine, () => engine.driver.health.load());
 		for (const [member, baseline] of saved)
-			work.savedBaselines.set(member, baseline);
-		work.hasLoadedBaselines = true;
+			engine.savedBaselines.set(member, baseline);
+		engine.hasLoadedBaselines = true;
 	}
 	catch (cause) {
 		const what = 'cannot check whether an earlier run left a member with a new problem';
-		throw rollFailure(work, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
+		throw rolloutFailure(engine, { what, why: (0,src_failure/* errorClause */.Y7)(cause), cause });
 	}
 };
 const concernsMember = (member) => ({ members }) => members.includes(member);
 const isClosedPort = ({ kind }) => kind === 'client-port';
-const dueBeforeHook = ({ policy }, isRelevant) => policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant;
-const waitForBaseline = async (work, watch, isRelevant, until = work.driver.now() + work.policy.timeoutMs) => {
-	const { driver, signal } = work;
-	enterPhase(work, watch.member, 'compare health');
+const exceptPortIfHookFollows = ({ policy }, isRelevant) => policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant;
+const waitForBaseline = async (engine, watch, isRelevant, until = engine.driver.now() + engine.policy.timeoutMs) => {
+	const { driver, signal } = engine;
+	enterPhase(engine, watch.member, 'compare health');
 	let regressions = watch.closedPort ? [watch.closedPort] : [];
 	for (;;) {
-		const comparison = await compareHealthNow(work, watch);
+		const comparison = await compareHealthNow(engine, watch);
 		regressions = remainingRegressions(regressions, comparison, isRelevant);
-		recordVerdict(work, regressions[0] ? notYet((0,finding/* causeWithEvidence */.tw)(regressions[0])) : PASSED);
+		recordVerdict(engine, regressions[0] ? notYet((0,finding/* causeWithEvidence */.tw)(regressions[0])) : PASSED);
 		if (regressions.length === 0) {
 			watch.unchecked = [...watch.unchecked, ...comparison.unchecked];
 			watch.closedPort = comparison.regressions.find(isClosedPort);
@@ -1559,11 +1592,11 @@ const waitForBaseline = async (work, watch, isRelevant, until = work.driver.now(
 const remainingRegressions = (earlier, { regressions, unchecked }, isRelevant) => regressions.some(isRelevant)
 	? regressions.filter(isRelevant)
 	: earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind));
-const compareHealthNow = async (work, watch) => {
+const compareHealthNow = async (engine, watch) => {
 	const { member, baseline } = watch;
-	watch.reading ??= await readGateSignals(work, member);
+	watch.reading ??= await readGateSignals(engine, member);
 	try {
-		const { view } = await observe(work, []);
+		const { view } = await observe(engine, []);
 		return compareWithBaseline(baseline, { ...watch.reading, member, view });
 	}
 	catch (error) {
@@ -1576,31 +1609,31 @@ const compareHealthNow = async (work, watch) => {
 		};
 	}
 };
-const acceptOrDefer = async (work, watch) => {
+const acceptOrDefer = async (engine, watch) => {
 	if (!watch.closedPort)
-		return acceptHealth(work, watch);
+		return acceptHealth(engine, watch);
 	// The hook may fail, or the run may be killed during it.
-	await persistBaseline(work, watch);
-	work.deferredWatches.set(watch.member, watch);
+	await persistBaseline(engine, watch);
+	engine.deferredWatches.set(watch.member, watch);
 };
-const acceptHealth = async (work, { member, unchecked }) => {
+const acceptHealth = async (engine, { member, unchecked }) => {
 	for (const gaps of (0,group_by/* groupBy */.$)(unchecked, ({ reason, text }) => reason ?? text)) {
 		const kinds = [...new Set(gaps.map(({ kind }) => kind))];
-		const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`;
+		const text = `health rules skipped for the ${wordingFor(engine.task).noun} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`;
 		// Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
 		if (gaps[0].isUnexpected || kinds.includes('client-port'))
-			work.listener.leftOut?.(text);
+			engine.listener.skipped?.(text);
 		else
-			work.driver.say(text);
+			engine.driver.say(text);
 	}
-	await dropBaseline(work, member);
+	await dropBaseline(engine, member);
 };
-const regressionFacts = (work, { member }, regressions) => {
+const regressionFacts = (engine, { member }, regressions) => {
 	const cause = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0];
 	const { next, nextRun } = thenRunAgain(cause.next === '' ? { next: 'fix this problem' } : cause);
-	const marker = work.driver.health.markerPath(member);
+	const marker = engine.driver.health.markerPath(member);
 	return {
-		what: `a new problem appeared after its ${wordsForTask(work.task).act}`,
+		what: `a new problem appeared after its ${wordingFor(engine.task).noun}`,
 		member,
 		shown: true,
 		why: regressions.map(finding/* causeWithEvidence */.tw).join('; '),
@@ -1609,27 +1642,27 @@ const regressionFacts = (work, { member }, regressions) => {
 		nextRun,
 	};
 };
-const persistBaseline = async (work, { member, baseline }) => {
-	if (work.savedBaselines.has(member))
+const persistBaseline = async (engine, { member, baseline }) => {
+	if (engine.savedBaselines.has(member))
 		return;
 	try {
-		await work.driver.health.save(member, baseline);
-		work.savedBaselines.set(member, baseline);
+		await engine.driver.health.save(member, baseline);
+		engine.savedBaselines.set(member, baseline);
 	}
 	catch (error) {
-		work.listener.leftOut?.(`a later run cannot compare the health of ${member} with that before its restart: ${(0,src_failure/* errorClause */.Y7)(error)}`);
+		engine.listener.skipped?.(`a later run cannot compare the health of ${member} with that before its restart: ${(0,src_failure/* errorClause */.Y7)(error)}`);
 	}
 };
-const dropBaseline = async (work, member) => {
-	if (!work.savedBaselines.delete(member))
+const dropBaseline = async (engine, member) => {
+	if (!engine.savedBaselines.delete(member))
 		return;
 	// A marker file that stays only makes the next run repeat the comparison.
-	await callKeepingCachedView(work, () => work.driver.health.delete(member)).catch((error) => work.driver.say(`${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
+	await callKeepingCachedView(engine, () => engine.driver.health.delete(member)).catch((error) => engine.driver.say(`${member}: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
 
 ;// CONCATENATED MODULE: ./src/engine/end-of-turn.ts
-// The hooks around a member's change, and the last steps of its turn. A run also takes those steps for the
-// turns that an earlier run left unfinished.
+// The first and last steps of a member's turn: the hooks, and the checks that follow `after-member`. A run
+// also takes the last steps for turns that an earlier run left unfinished.
 
 
 
@@ -1639,45 +1672,45 @@ const dropBaseline = async (work, member) => {
 
 
 
-const beginTurn = async (work, member) => {
-	if (work.signal.aborted)
-		throw cancelledBefore(work, `${member} was touched`);
-	enterPhase(work, member, 'before-member');
-	await recordTurnBegun(work, member);
+const beginTurn = async (engine, member) => {
+	if (engine.signal.aborted)
+		throw cancelledBefore(engine, `${member} was touched`);
+	enterPhase(engine, member, 'before-member');
+	await recordTurnBegun(engine, member);
 	try {
-		await callHook(work, 'before', member);
+		await callHook(engine, 'before', member);
 	}
 	catch (cause) {
-		if (work.signal.aborted)
-			throw cancelledBefore(work, `${member} was touched`);
-		throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause });
+		if (engine.signal.aborted)
+			throw cancelledBefore(engine, `${member} was touched`);
+		throw rolloutFailure(engine, { what: 'before-member failed', member, ...causeFacts(cause), cause });
 	}
 };
-const finishTurn = async (work, member) => {
-	enterPhase(work, member, 'after-member');
-	await recordSoakPassed(work, member);
-	await runAfterHook(work, member);
-	await recordTurnEnded(work, member);
-	await requireReopenedPort(work, member);
-	await requireDependents(work, member);
+const finishTurn = async (engine, member) => {
+	enterPhase(engine, member, 'after-member');
+	await recordSoakPassed(engine, member);
+	await runAfterHook(engine, member);
+	await recordTurnEnded(engine, member);
+	await requireReopenedPort(engine, member);
+	await requireDependents(engine, member);
 };
-const callHook = async (work, when, member) => {
-	const { cachedView } = work;
-	work.cachedView = undefined;
-	if (!(await work.driver.hook(when, member)))
-		work.cachedView = cachedView;
+const callHook = async (engine, when, member) => {
+	const { cachedView } = engine;
+	engine.cachedView = undefined;
+	if (!(await engine.driver.hook(when, member)))
+		engine.cachedView = cachedView;
 };
-const runAfterHook = async (work, member) => {
+const runAfterHook = async (engine, member) => {
 	try {
-		await callHook(work, 'after', member);
+		await callHook(engine, 'after', member);
 	}
 	catch (cause) {
-		if (work.signal.aborted)
-			throw cancelledBefore(work, 'the next member was touched');
-		const what = work.rolled.includes(member)
-			? `after-member failed; the member itself was ${wordsForTask(work.task).done}`
+		if (engine.signal.aborted)
+			throw cancelledBefore(engine, 'the next member was touched');
+		const what = engine.changed.includes(member)
+			? `after-member failed; the member itself was ${wordingFor(engine.task).done}`
 			: 'after-member failed, so the turn that an earlier run began is still unfinished';
-		throw rollFailure(work, { what, member, ...causeFacts(cause), cause });
+		throw rolloutFailure(engine, { what, member, ...causeFacts(cause), cause });
 	}
 };
 const DEPENDENTS_DOWN = {
@@ -1685,76 +1718,78 @@ const DEPENDENTS_DOWN = {
 	...(0,src_failure/* retryAfter */.P9)(`read the journal of each unit there (${(0,advised_command/* shell */.vf) `journalctl -u UNIT`}) and start it`),
 	kinds: ['dependent-unit-down'],
 };
-const requireDependents = async (work, member) => {
-	if (!work.driver.dependentsDown)
+const requireDependents = async (engine, member) => {
+	if (!engine.driver.dependentsDown)
 		return;
-	enterPhase(work, member, 'other services');
-	const down = await work.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
+	enterPhase(engine, member, 'other services');
+	const down = await engine.driver.dependentsDown(member).catch((cause) => [(0,src_failure/* errorClause */.Y7)(cause)]);
 	if (down.length === 0)
 		return;
-	throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
+	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true });
 };
-const earlierTurnsToFinish = (work) => {
-	const done = doneMembers(work);
-	return work.task.members.flatMap(({ name, votes }) => {
-		const turn = work.driver.turns.unfinished.get(name);
-		return turn && votes && done.includes(name) && (0,roll_turn/* canAdvanceTurn */.O1)(turn, work.policy.hasAfterHook ?? false)
+const earlierTurnsToFinish = (engine) => {
+	const done = doneMembers(engine);
+	return engine.task.members.flatMap(({ name, votes }) => {
+		const turn = engine.driver.turns.unfinished.get(name);
+		return turn && votes && done.includes(name) && (0,roll_turn/* canAdvanceTurn */.O1)(turn, engine.policy.hasAfterHook ?? false)
 			? name
 			: [];
 	});
 };
-const finishEarlierTurns = async (work, members, afterEach) => {
+const finishEarlierTurns = async (engine, members, afterEach) => {
 	for (const member of members)
-		await requireHealthyBeforeHook(work, member);
-	await requireNoEarlierRegression(work, { unfinished: members });
+		await requireHealthyBeforeHook(engine, member);
+	await requireNoEarlierRegression(engine, { unfinished: members });
 	for (const member of members) {
-		await finishTurn(work, member);
+		await finishTurn(engine, member);
 		await afterEach?.(member);
 	}
 };
-const requireHealthyBeforeHook = async (work, member) => {
-	const turn = work.driver.turns.unfinished.get(member);
-	work.driver.say(`${member}: finishing the turn that an earlier run began`);
+const requireHealthyBeforeHook = async (engine, member) => {
+	const turn = engine.driver.turns.unfinished.get(member);
+	engine.driver.say(`${member}: finishing the turn that an earlier run began`);
 	if (turn?.act === 'remove')
 		return;
-	// The gate before the next member checks the connections. This run may be about to repair one.
-	const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), version: '' }, [member]);
-	const soakMs = turn?.needsSoak === false ? 0 : work.policy.soakMs;
-	const { verdict, view, cancelled } = await soakMember(work, member, { judge, soakMs });
+	// Peer connections are left to the next gate, because this run may be about to repair one.
+	const check = steadyMemberCheck(engine, { ...memberRequirements(engine, member), version: '' }, [member]);
+	const soakMs = turn?.needsSoak === false ? 0 : engine.policy.soakMs;
+	const { verdict, view, cancelled } = await soakMember(engine, member, { check, soakMs });
 	if (verdict.ok)
-		return watchForCrashes(work, { member, sick: [] });
+		return watchForCrashes(engine, { member, unhealthy: [] });
 	if (cancelled)
-		throw cancelledBefore(work, `the turn of ${member} was finished`);
-	throw rollFailure(work, {
+		throw cancelledBefore(engine, `the turn of ${member} was finished`);
+	throw rolloutFailure(engine, {
 		what: `${member} is not healthy, so the turn that an earlier run began cannot be finished`,
 		member,
-		why: await whyUnhealthy(work, member, verdict.reason, view),
+		why: await whyUnhealthy(engine, member, verdict.reason, view),
 		shown: true,
 	});
 };
 
 // EXTERNAL MODULE: ./src/cluster/status/raft-members.ts
 var raft_members = __webpack_require__(94772);
-;// CONCATENATED MODULE: ./src/engine/old-members.ts
+;// CONCATENATED MODULE: ./src/engine/outdated-membership.ts
 
 
 
 
-const withMembershipCheck = async (work, member, act) => {
+const withMembershipCheck = async (engine, member, change) => {
 	try {
-		await act();
+		await change();
 	}
 	catch (error) {
-		const clause = error instanceof RollFailure && !error.cancelled && (await describeOldMembership(work, member));
+		const clause = error instanceof RolloutFailure &&
+			!error.cancelled &&
+			(await describeOutdatedMembership(engine, member));
 		if (!clause)
 			throw error;
 		const why = [`${member} ${clause}`, error.facts.why].filter((clause) => clause !== undefined).join('; ');
 		throw error.withFacts({ why, ...raft_members/* OUTDATED_LIST_STEP */.dk });
 	}
-	const clause = await describeOldMembership(work, member);
+	const clause = await describeOutdatedMembership(engine, member);
 	if (clause === undefined)
 		return;
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		what: 'its restart triggered a bug in etcd 3.6',
 		member,
 		why: `it ${clause}`,
@@ -1762,17 +1797,17 @@ const withMembershipCheck = async (work, member, act) => {
 		...raft_members/* OUTDATED_LIST_STEP */.dk,
 	});
 };
-const describeOldMembership = async (work, member) => {
-	const { driver, task } = work;
+const describeOutdatedMembership = async (engine, member) => {
+	const { driver, task } = engine;
 	if (!restartsMembers(task))
 		return undefined;
 	try {
-		const { view } = await observe(work, []);
+		const { view } = await observe(engine, []);
 		const version = findMember(view, member)?.status?.version;
 		// Unaffected versions are not queried, because that would discard the cached observation.
 		if (!(0,raft_members/* canLoseMembers */.Jf)(version ?? '') || view.listed === undefined)
 			return undefined;
-		return await driver.oldMembers?.(member, version, view.listed);
+		return await driver.compareMembership?.(member, version, view.listed);
 	}
 	catch {
 		// The next gate reports a member that does not respond.
@@ -1781,7 +1816,7 @@ const describeOldMembership = async (work, member) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/turns.ts
-// Members take turns in one place: restarts, defragmentation and membership changes all go through
+// A turn is one member's part of a rollout. Restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
 
@@ -1797,21 +1832,21 @@ const describeOldMembership = async (work, member) => {
 
 
 const turns_ATTEMPTS = 3;
-const transferLeadership = async (work, member, seen) => {
-	const { driver, policy, task } = work;
+const transferLeadership = async (engine, member, seen) => {
+	const { driver, policy, task } = engine;
 	const voters = voterNames(task);
 	let view = seen;
 	let why = '';
 	for (let attempt = 0; attempt < turns_ATTEMPTS; attempt++) {
 		if (voters.length === 1 || findLeader(view)?.name !== member)
 			return view;
-		const successors = rankSuccessors(work, member, view);
+		const successors = rankSuccessors(engine, member, view);
 		const successor = successors[attempt % Math.max(1, successors.length)];
 		if (successor === undefined)
 			break;
-		if (work.signal.aborted)
-			throw cancelledBefore(work, `leadership was transferred from ${member} to ${successor.name}`);
-		enterPhase(work, member, 'hand over');
+		if (engine.signal.aborted)
+			throw cancelledBefore(engine, `leadership was transferred from ${member} to ${successor.name}`);
+		enterPhase(engine, member, 'hand over');
 		try {
 			await driver.moveLeader(member, successor);
 		}
@@ -1819,198 +1854,198 @@ const transferLeadership = async (work, member, seen) => {
 			why = (0,src_failure/* errorClause */.Y7)(error);
 		}
 		const wait = { until: driver.now() + policy.timeoutMs, closely: [] };
-		const waited = await waitFor(work, (latest) => judgeNewLeader(latest, member), wait);
+		const waited = await waitFor(engine, (latest) => checkNewLeader(latest, member), wait);
 		if (waited.cancelled)
-			throw cancelledBefore(work, `${member} was touched`);
+			throw cancelledBefore(engine, `${member} was touched`);
 		view = waited.view ?? view;
 		if (!waited.verdict.ok)
 			why ||= waited.verdict.reason;
 		const leader = findLeader(view)?.name;
 		if (leader !== undefined && leader !== member)
-			work.listener.decided?.(`leadership transferred from ${member} to ${leader}`);
+			engine.listener.decided?.(`leadership transferred from ${member} to ${leader}`);
 	}
 	if (findLeader(view)?.name !== member)
 		return view;
-	throw rollFailure(work, {
-		what: `leadership could not be transferred away from it before its ${wordsForTask(task).act}`,
+	throw rolloutFailure(engine, {
+		what: `leadership could not be transferred away from it before its ${wordingFor(task).noun}`,
 		member,
 		why,
 	});
 };
-const hasOldMembership = ({ task }, member) => task.members.some((candidate) => candidate.name === member && candidate.isOld === true);
-const moveLeadershipIfOutdated = async (work, view) => {
+const hasOutdatedMembership = ({ task }, member) => task.members.some((candidate) => candidate.name === member && candidate.isOld === true);
+const moveLeadershipIfOutdated = async (engine, view) => {
 	const leader = findLeader(view)?.name;
-	if (leader !== undefined && hasOldMembership(work, leader))
-		await transferLeadership(work, leader, view);
+	if (leader !== undefined && hasOutdatedMembership(engine, leader))
+		await transferLeadership(engine, leader, view);
 };
-const rankSuccessors = (work, member, view) => {
-	const done = doneMembers(work);
-	const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name);
-	const candidates = servingVoters(work, view).filter(({ name }) => name !== member && !hasOldMembership(work, name));
+const rankSuccessors = (engine, member, view) => {
+	const done = doneMembers(engine);
+	const leaving = engine.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name);
+	const candidates = servingVoters(engine, view).filter(({ name }) => name !== member && !hasOutdatedMembership(engine, name));
 	const oldest = (0,cluster_version/* lowestVersion */.fN)(candidates.map(({ status }) => status.version));
 	return candidates
 		.map(({ name, status }) => ({
-		heir: { name, id: status.memberId },
+		successor: { name, id: status.memberId },
 		rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
-		isOnTrial: work.task.upgradesFrom === undefined && status.version !== oldest,
+		isOnTrial: engine.task.upgradesFrom === undefined && status.version !== oldest,
 		applied: BigInt(status.raftAppliedIndex),
 	}))
 		.sort((a, b) => a.rank - b.rank ||
 		Number(a.isOnTrial) - Number(b.isOnTrial) ||
 		(a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1))
-		.map(({ heir }) => heir);
+		.map(({ successor }) => successor);
 };
-const judgeNewLeader = ({ members }, member) => {
+const checkNewLeader = ({ members }, member) => {
 	const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []));
 	const leaders = new Set(answered.map(({ leader }) => leader));
-	const old = members.find(({ name }) => name === member)?.status?.memberId;
+	const oldLeaderId = members.find(({ name }) => name === member)?.status?.memberId;
 	const waiting = {
 		ok: false,
 		reason: 'the members do not agree on a new leader',
 		member,
-		final: leaders.size === 1 && old !== undefined && leaders.has(old),
+		final: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
 	};
 	return leaders.size === 1 && answered.length >= 2 && !waiting.final ? PASSED : waiting;
 };
-const refuseDowntime = (work) => {
-	const voters = voterNames(work.task).length;
-	if (voters > 2 || work.policy.allowDowntime || work.task.clusterId === '')
+const refuseDowntime = (engine) => {
+	const voters = voterNames(engine.task).length;
+	if (voters > 2 || engine.policy.allowDowntime || engine.task.clusterId === '')
 		return;
-	throw rollFailure(work, {
-		what: `a cluster of ${(0,src_text/* count */.U9)(voters, 'member')} accepts no writes while one ${wordsForTask(work.task).during}`,
+	throw rolloutFailure(engine, {
+		what: `a cluster of ${(0,src_text/* count */.U9)(voters, 'member')} accepts no writes while one ${wordingFor(engine.task).during}`,
 		next: 'set allow-downtime to accept that, or add members',
 	});
 };
-const stopIfCancelledOrWritesStalled = (work) => {
-	const { driver, policy, signal } = work;
-	if (remainingMembers(work).length === 0)
+const stopIfCancelledOrWritesStalled = (engine) => {
+	const { driver, policy, signal } = engine;
+	if (remainingMembers(engine).length === 0)
 		return;
 	if (signal.aborted)
-		throw cancelledBefore(work, 'the next member was touched');
+		throw cancelledBefore(engine, 'the next member was touched');
 	const longest = driver.writeGap()?.longestMs ?? 0;
 	if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs)
 		return;
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		what: `writes stopped for ${(0,format/* formatDuration */.a3)(longest)}, longer than max-write-gap allows (${(0,format/* formatDuration */.a3)(policy.maxWriteGapMs)})`,
 		next: 'find the cause (the diagnose operation) or raise max-write-gap, then run again: the next run continues from here',
 		nextRun: (0,src_failure/* runOf */.ng)('diagnose'),
 	});
 };
-const oneByOne = async (work, act) => {
+const oneByOne = async (engine, takeTurn) => {
 	for (;;) {
-		stopIfCancelledOrWritesStalled(work);
-		const turn = await chooseNext(work);
+		stopIfCancelledOrWritesStalled(engine);
+		const turn = await chooseNext(engine);
 		if (!turn)
 			return;
-		// The plan leaves earlier turns to this point if a member had to be repaired first.
-		const earlier = turn.sick.length === 0 && work.task.act !== 'renew' ? earlierTurnsToFinish(work) : [];
+		// The plan postpones an earlier run's unfinished turns until now if a member had to be repaired first.
+		const earlier = turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : [];
 		if (earlier.length > 0) {
-			await finishEarlierTurns(work, earlier);
+			await finishEarlierTurns(engine, earlier);
 			continue;
 		}
-		requireNoCrash(work, turn);
-		// A repair takes nothing down that runs, and must not wait for other services.
-		if (turn.sick.length === 0) {
-			await requireNoEarlierRegression(work, { next: turn.member });
-			await requireEarlierDependents(work, turn.member);
+		requireNoCrash(engine, turn);
+		// A repair stops no healthy member, so it must not wait for other services.
+		if (turn.unhealthy.length === 0) {
+			await requireNoEarlierRegression(engine, { next: turn.member });
+			await requireEarlierDependents(engine, turn.member);
 		}
-		await act(turn);
-		work.slowMember = undefined;
-		work.startingMember = undefined;
+		await takeTurn(turn);
+		engine.slowMember = undefined;
+		engine.startingMember = undefined;
 	}
 };
-const chooseNext = async (work) => {
-	const { driver, policy, task, rules } = work;
-	if (remainingMembers(work).length === 0)
+const chooseNext = async (engine) => {
+	const { driver, policy, task, rules } = engine;
+	if (remainingMembers(engine).length === 0)
 		return undefined;
-	enterPhase(work, '', 'choose');
+	enterPhase(engine, '', 'choose');
 	let next = { kind: 'finished' };
-	let sick = [];
-	const judge = (view, index) => {
-		sick = unhealthyMembers(work, view, index);
-		next = rules.nextMember(view, task, work.rolled, sick);
+	let unhealthy = [];
+	const check = (view, index) => {
+		unhealthy = unhealthyMembers(engine, view, index);
+		next = rules.nextMember(view, task, engine.changed, unhealthy);
 		return next.kind === 'blocked'
 			? { ok: false, reason: next.reason, member: next.member, final: false }
 			: PASSED;
 	};
-	const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(work) };
-	const { verdict, cancelled } = await waitFor(work, judge, wait);
+	const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(engine) };
+	const { verdict, cancelled } = await waitFor(engine, check, wait);
 	if (cancelled)
-		throw cancelledBefore(work, 'the next member was touched');
+		throw cancelledBefore(engine, 'the next member was touched');
 	if (!verdict.ok)
-		throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) });
+		throw rolloutFailure(engine, { what: wordingFor(task).blocked, ...refusalFacts(verdict) });
 	const chosen = next;
 	if (chosen.kind !== 'next')
 		return undefined;
-	const begun = remainingMembers(work).find((name) => driver.turns.unfinished.has(name));
+	const begun = remainingMembers(engine).find((name) => driver.turns.unfinished.has(name));
 	return {
-		member: begun !== undefined && sick.length === 0 && task.act !== 'renew' ? begun : chosen.member,
-		sick: sick.map(({ member }) => member),
-		whySick: describeUnhealthy(sick),
+		member: begun !== undefined && unhealthy.length === 0 && task.act !== 'renew' ? begun : chosen.member,
+		unhealthy: unhealthy.map(({ member }) => member),
+		unhealthyReasons: describeUnhealthy(unhealthy),
 	};
 };
-const changeMemberWithChecks = async (work, turn, act) => {
-	await beginTurn(work, turn.member);
-	await actBetweenGates(work, turn, act);
-	await finishTurn(work, turn.member);
+const changeMemberWithChecks = async (engine, turn, change) => {
+	await beginTurn(engine, turn.member);
+	await changeBetweenGates(engine, turn, change);
+	await finishTurn(engine, turn.member);
 };
-const actBetweenGates = async (work, turn, act) => {
+const changeBetweenGates = async (engine, turn, change) => {
 	const { member } = turn;
-	const host = await sampleHostBeforeRestart(work, member);
-	const view = await transferLeadership(work, member, await gateBefore(work, turn));
-	requireNoCrash(work, turn);
+	const host = await sampleHostBeforeRestart(engine, member);
+	const view = await transferLeadership(engine, member, await gateBefore(engine, turn));
+	requireNoCrash(engine, turn);
 	if (host)
-		await recordBaseline(work, member, view, host);
-	if (work.signal.aborted)
-		throw cancelledBefore(work, `${member} was touched`);
-	await withMembershipCheck(work, member, async () => {
-		await act(work, turn, view);
-		watchForCrashes(work, turn);
-		await gateAfter(work, turn);
-		await requireNoRegression(work, turn.sick);
+		await recordBaseline(engine, member, view, host);
+	if (engine.signal.aborted)
+		throw cancelledBefore(engine, `${member} was touched`);
+	await withMembershipCheck(engine, member, async () => {
+		await change(engine, turn, view);
+		watchForCrashes(engine, turn);
+		await gateAfter(engine, turn);
+		await requireNoRegression(engine, turn.unhealthy);
 	});
 };
-const requireEarlierDependents = async (work, member) => {
-	if (!work.driver.dependentsLeftDown)
+const requireEarlierDependents = async (engine, member) => {
+	if (!engine.driver.dependentsLeftDown)
 		return;
-	enterPhase(work, member, 'gate');
-	const down = await work.driver.dependentsLeftDown(member).catch((cause) => causeFacts(cause));
-	if (work.signal.aborted)
-		throw cancelledBefore(work, `${member} was touched`);
+	enterPhase(engine, member, 'gate');
+	const down = await engine.driver.dependentsLeftDown(member).catch((cause) => causeFacts(cause));
+	if (engine.signal.aborted)
+		throw cancelledBefore(engine, `${member} was touched`);
 	if (down === undefined)
 		return;
 	const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`;
-	throw rollFailure(work, { ...DEPENDENTS_DOWN, ...down, what, shown: true });
+	throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, ...down, what, shown: true });
 };
-const gateBefore = async (work, { member, sick }) => {
-	enterPhase(work, member, 'gate');
-	const wait = { until: work.driver.now() + work.policy.timeoutMs, ...hostsToQuery(work) };
-	const { verdict, view, cancelled } = await waitFor(work, judgeBeforeChange(work, member, sick), wait);
+const gateBefore = async (engine, { member, unhealthy }) => {
+	enterPhase(engine, member, 'gate');
+	const wait = { until: engine.driver.now() + engine.policy.timeoutMs, ...hostsToQuery(engine) };
+	const { verdict, view, cancelled } = await waitFor(engine, preChangeCheck(engine, member, unhealthy), wait);
 	if (cancelled)
-		throw cancelledBefore(work, `${member} was touched`);
+		throw cancelledBefore(engine, `${member} was touched`);
 	if (verdict.ok && view)
 		return view;
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy, so ${member} was not touched`,
 		...refusalFacts(verdict),
 	});
 };
-const gateAfter = async (work, { member, sick }) => {
-	const { driver, policy } = work;
-	enterPhase(work, member, 'gate after');
-	const except = sick.filter((name) => name !== member);
-	const waited = await waitFor(work, judgeAllExcept(work, except), {
+const gateAfter = async (engine, { member, unhealthy }) => {
+	const { driver, policy } = engine;
+	enterPhase(engine, member, 'gate after');
+	const except = unhealthy.filter((name) => name !== member);
+	const waited = await waitFor(engine, clusterCheckExcept(engine, except), {
 		until: driver.now() + policy.timeoutMs,
-		...hostsToQuery(work),
+		...hostsToQuery(engine),
 		onCancel: 'finish',
 	});
 	if (waited.verdict.ok)
 		return;
 	if (waited.cancelled)
-		throw cancelledBefore(work, 'the next member was touched');
-	const itself = work.task.act === 'remove' ? '' : ` (${member} itself is healthy)`;
-	throw rollFailure(work, {
-		what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done}${itself}`,
+		throw cancelledBefore(engine, 'the next member was touched');
+	const itself = engine.task.act === 'remove' ? '' : ` (${member} itself is healthy)`;
+	throw rolloutFailure(engine, {
+		what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).done}${itself}`,
 		...refusalFacts(waited.verdict),
 	});
 };
@@ -2025,23 +2060,23 @@ const gateAfter = async (work, { member, sick }) => {
 
 
 
-const ROLL_RULES = { judgeMember: judgeMember, judgeCluster: judgeCluster, nextMember: nextMember };
-const defineEngine = (procedure) => async (task, policy, driver, signal, rules = ROLL_RULES, listener = {}) => {
-	const work = createState(task, policy, driver, signal, rules, listener);
+const DEFAULT_RULES = { checkMember: checkMember, checkCluster: checkCluster, nextMember: nextMember };
+const defineEngine = (procedure) => async (task, policy, driver, signal, rules = DEFAULT_RULES, listener = {}) => {
+	const engine = createState(task, policy, driver, signal, rules, listener);
 	try {
-		await identifyMembers(work);
-		const result = await procedure(work);
-		endPhase(work, true);
+		await identifyMembers(engine);
+		const result = await procedure(engine);
+		endPhase(engine, true);
 		return result;
 	}
 	catch (error) {
-		endPhase(work, false);
+		endPhase(engine, false);
 		throw error;
 	}
 };
-const identifyMembers = async (work) => {
-	const { driver, policy, task, ids } = work;
-	enterPhase(work, '', 'look');
+const identifyMembers = async (engine) => {
+	const { driver, policy, task, ids } = engine;
+	enterPhase(engine, '', 'look');
 	const recordIds = (view) => {
 		for (const { name } of task.members) {
 			const id = findMemberId(view, name);
@@ -2051,52 +2086,52 @@ const identifyMembers = async (work) => {
 		return view.listed ? PASSED : notYet('no healthy member returned the member list');
 	};
 	// Without a quorum at planning time there is no point in waiting: only this change can restore it.
-	const wait = task.clusterId === '' ? 0 : policy.timeoutMs;
-	const { verdict, view, cancelled } = await waitFor(work, recordIds, { until: driver.now() + wait });
+	const waitMs = task.clusterId === '' ? 0 : policy.timeoutMs;
+	const { verdict, view, cancelled } = await waitFor(engine, recordIds, { until: driver.now() + waitMs });
 	if (cancelled)
-		throw cancelledBefore(work, wordsForTask(task).began);
+		throw cancelledBefore(engine, wordingFor(task).began);
 	if (view)
-		await moveLeadershipIfOutdated(work, view);
+		await moveLeadershipIfOutdated(engine, view);
 	if (!verdict.ok && !view)
-		throw rollFailure(work, { what: wordsForTask(task).cannot, why: verdict.reason });
+		throw rolloutFailure(engine, { what: wordingFor(task).cannot, why: verdict.reason });
 };
-const waitForCluster = async (work, except, what, soak = true) => {
-	const { driver, policy } = work;
-	enterPhase(work, '', 'whole cluster');
+const waitForCluster = async (engine, except, what, soak = true) => {
+	const { driver, policy } = engine;
+	enterPhase(engine, '', 'whole cluster');
 	const until = driver.now() + policy.timeoutMs + policy.soakMs;
 	const wait = soak ? { until, steadyMs: policy.soakMs } : { until };
-	const { verdict, cancelled } = await waitFor(work, judgeAllExcept(work, except), wait);
+	const { verdict, cancelled } = await waitFor(engine, clusterCheckExcept(engine, except), wait);
 	if (cancelled)
-		throw cancelledBefore(work, 'the health check of the whole cluster had finished');
+		throw cancelledBefore(engine, 'the health check of the whole cluster had finished');
 	if (verdict.ok)
 		return;
-	throw rollFailure(work, { what, ...refusalFacts(verdict) });
+	throw rolloutFailure(engine, { what, ...refusalFacts(verdict) });
 };
 const HASH_ATTEMPTS = 4;
-const requireSameData = async (work, when, compare = 'if all are healthy') => {
-	const { driver, policy } = work;
-	enterPhase(work, '', 'compare data');
+const requireSameData = async (engine, when, compare = 'if all are healthy') => {
+	const { driver, policy } = engine;
+	enterPhase(engine, '', 'compare data');
 	let why = '';
-	let step;
+	let advice;
 	for (let attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
-		if (work.signal.aborted)
-			throw cancelledBefore(work, `the data was compared ${when}`);
+		if (engine.signal.aborted)
+			throw cancelledBefore(engine, `the data was compared ${when}`);
 		if (attempt > 0)
-			await driver.sleep(policy.pollMs * attempt, work.signal);
+			await driver.sleep(policy.pollMs * attempt, engine.signal);
 		try {
-			const { view } = await observe(work);
-			const sick = unhealthyMembers(work, view, undefined);
-			if (sick.length > 0 && remainingMembers(work).length > 0 && compare !== 'always') {
-				driver.say(`the data is compared once all members are healthy (${describeUnhealthy(sick)})`);
+			const { view } = await observe(engine);
+			const unhealthy = unhealthyMembers(engine, view, undefined);
+			if (unhealthy.length > 0 && remainingMembers(engine).length > 0 && compare !== 'always') {
+				driver.say(`the data is compared once all members are healthy (${describeUnhealthy(unhealthy)})`);
 				return false;
 			}
 			const members = view.members.flatMap(({ name, status }) => (status ? { name, status } : []));
 			const pace = (0,divergence/* hashPaceFor */.FG)(members.map(({ status }) => status));
 			const hash = () => driver.hashKv(newestRevision(view), pace, members);
-			const compared = await callKeepingCachedView(work, hash);
+			const compared = await callKeepingCachedView(engine, hash);
 			if (compared.divergence) {
 				why = `${divergence/* DIVERGED */.TL}: ${(0,divergence/* describeDivergence */.SB)(compared.divergence)}`;
-				step = divergence/* DIVERGED_STEP */.oJ;
+				advice = divergence/* DIVERGED_STEP */.oJ;
 				break;
 			}
 			const missing = view.members.find(({ name }) => !compared.matching?.includes(name));
@@ -2108,26 +2143,26 @@ const requireSameData = async (work, when, compare = 'if all are healthy') => {
 			why = (0,src_failure/* errorClause */.Y7)(error);
 		}
 	}
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		what: `could not verify that the members have the same data ${when}`,
 		why,
-		...step,
+		...advice,
 	});
 };
-const oneByOneWithSameData = async (work, when, act) => {
-	let compared = await requireSameData(work, when);
-	await oneByOne(work, async (turn) => {
-		const { member, sick, whySick } = turn;
-		const order = `${member} goes first, whatever the plan's order, because it is unhealthy (${whySick})`;
-		if (sick.length === 0)
-			compared ||= await requireSameData(work, `before ${member} was touched`, 'always');
+const oneByOneWithSameData = async (engine, when, takeTurn) => {
+	let compared = await requireSameData(engine, when);
+	await oneByOne(engine, async (turn) => {
+		const { member, unhealthy, unhealthyReasons } = turn;
+		const orderNote = `${member} goes first, whatever the plan's order, because it is unhealthy (${unhealthyReasons})`;
+		if (unhealthy.length === 0)
+			compared ||= await requireSameData(engine, `before ${member} was touched`, 'always');
 		else if (compared)
-			work.driver.say(order);
+			engine.driver.say(orderNote);
 		else
-			work.listener.leftOut?.(`the members' data was not compared before the restart of ${member}: ${order}`);
-		await act(turn);
+			engine.listener.skipped?.(`the members' data was not compared before the restart of ${member}: ${orderNote}`);
+		await takeTurn(turn);
 		// A member that was down may come back with different data.
-		if (sick.length > 0)
+		if (unhealthy.length > 0)
 			compared = false;
 	});
 };
@@ -2145,69 +2180,79 @@ const oneByOneWithSameData = async (work, when, act) => {
 
 
 
-const defragmentMember = async (work, { member }, before) => {
-	const { driver } = work;
+const defragmentMember = async (engine, { member }, before) => {
+	const { driver } = engine;
 	await driver.requireRoomToDefragment(member).catch((cause) => {
-		if (work.signal.aborted)
-			throw cancelledBefore(work, `${member} was touched`);
-		throw rollFailure(work, { what: `${member} was not defragmented`, ...causeFacts(cause), member, cause });
+		if (engine.signal.aborted)
+			throw cancelledBefore(engine, `${member} was touched`);
+		throw rolloutFailure(engine, {
+			what: `${member} was not defragmented`,
+			...causeFacts(cause),
+			member,
+			cause,
+		});
 	});
-	const view = await checkBeforeOutage(work, member, before);
+	const view = await checkBeforeOutage(engine, member, before);
 	const dbSize = findMember(view, member)?.status?.dbSize ?? 0;
-	enterPhase(work, member, 'defragment');
+	enterPhase(engine, member, 'defragment');
 	try {
-		await driver.defragment(member, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize), work.signal);
+		await driver.defragment(member, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize), engine.signal);
 	}
 	catch (cause) {
-		throw await explainInterruption(work, { member, dbSize, cause, view });
+		throw await explainInterruption(engine, { member, dbSize, cause, view });
 	}
-	const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view);
+	const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(engine, member, view);
 	if (!verdict.ok) {
 		const what = cancelled
-			? `${(0,abort/* describeAbort */.e$)(work.signal)} before it was seen to be healthy again`
+			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`
 			: `${member} has not been healthy since it was defragmented`;
-		throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
+		throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, inHand: true, cancelled });
 	}
-	const now = databaseSize(after, member) ?? dbSize;
-	work.rolled.push(member);
-	work.listener.defragmented?.({ member, before: dbSize, after: now });
+	const sizeAfter = databaseSize(after, member) ?? dbSize;
+	engine.changed.push(member);
+	engine.listener.defragmented?.({ member, before: dbSize, after: sizeAfter });
 	await driver
-		.audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(now)}`)
+		.audit(member, `defragmented, from ${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} to ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeAfter)}`)
 		.catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`));
 };
-const checkBeforeOutage = async (work, member, before, except = []) => {
-	const { driver, policy, task } = work;
-	const rest = judgeAllExcept(work, except);
-	const judge = (view, index) => {
-		const leads = voterNames(task).length > 1 && findLeader(view)?.name === member;
-		return leads
+const checkBeforeOutage = async (engine, member, before, except = []) => {
+	const { driver, policy, task } = engine;
+	const checkOthers = clusterCheckExcept(engine, except);
+	const check = (view, index) => {
+		const isLeader = voterNames(task).length > 1 && findLeader(view)?.name === member;
+		return isLeader
 			? { ok: false, reason: 'it has become the leader again', member, final: true }
-			: rest(view, index);
+			: checkOthers(view, index);
 	};
 	const wait = { until: driver.now() + policy.timeoutMs, closely: [member] };
-	const { verdict, view, cancelled } = await waitFor(work, judge, wait);
+	const { verdict, view, cancelled } = await waitFor(engine, check, wait);
 	if (cancelled)
-		throw cancelledBefore(work, `${member} was touched`);
+		throw cancelledBefore(engine, `${member} was touched`);
 	if (verdict.ok)
 		return view ?? before;
-	throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) });
+	throw rolloutFailure(engine, {
+		what: `${member} was not ${wordingFor(task).done}`,
+		...refusalFacts(verdict),
+	});
 };
-const waitUntilHealthyAgain = (work, member, before, busyMs = 0) => {
+const waitUntilHealthyAgain = (engine, member, before, busyMs = 0) => {
 	const seen = findMember(before, member);
 	const process = seen && { pid: seen.mainPid, restarts: seen.restarts };
-	const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), process });
-	return soakMember(work, member, { judge, busyMs });
+	const check = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process });
+	return soakMember(engine, member, { check, busyMs });
 };
-const explainInterruption = async (work, { member, dbSize, cause, view }) => {
-	const cancelled = work.cancelledAt !== undefined;
-	endPhase(work, false);
-	const waited = await waitUntilHealthyAgain(work, member, view, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize));
-	const now = databaseSize(waited.view, member);
-	const size = now === undefined ? '' : `, and its database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(now)} (${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} before)`;
-	endPhase(work, waited.verdict.ok);
-	return rollFailure(work, {
+const explainInterruption = async (engine, { member, dbSize, cause, view }) => {
+	const cancelled = engine.cancelledAt !== undefined;
+	endPhase(engine, false);
+	const waited = await waitUntilHealthyAgain(engine, member, view, (0,cluster_sizes/* timeForDatabase */.eH)(dbSize));
+	const sizeAfter = databaseSize(waited.view, member);
+	const size = sizeAfter === undefined
+		? ''
+		: `, and its database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(sizeAfter)} (${(0,cluster_sizes/* inMebibytes */.Ko)(dbSize)} before)`;
+	endPhase(engine, waited.verdict.ok);
+	return rolloutFailure(engine, {
 		what: cancelled
-			? `${(0,abort/* describeAbort */.e$)(work.signal)} while it was being defragmented`
+			? `${(0,abort/* describeAbort */.e$)(engine.signal)} while it was being defragmented`
 			: 'its defragmentation may not have finished',
 		...(cancelled ? {} : { why: (0,src_failure/* errorClause */.Y7)(cause) }),
 		member,
@@ -2228,19 +2273,19 @@ const ignoringFullDatabases = (view) => ({
 	members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
 });
 const DEFRAGMENT_RULES = {
-	judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
-	judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
-	nextMember: (view, task, done, sick) => {
+	checkMember: (view, required) => checkMember(ignoringFullDatabases(view), required),
+	checkCluster: (view, required) => checkCluster(ignoringFullDatabases(view), required),
+	nextMember: (view, task, done, unhealthy) => {
 		const next = nextMember(view, task, done, []);
-		return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next;
+		return next.kind === 'next' && unhealthy[0] ? { kind: 'blocked', ...unhealthy[0] } : next;
 	},
 };
-const defragmentEngine = defineEngine(async (work) => {
-	refuseDowntime(work);
-	await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) => changeMemberWithChecks(work, turn, defragmentMember));
-	await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false);
-	await requireSameData(work, 'after the last member was defragmented');
-	return successResult(work);
+const defragmentEngine = defineEngine(async (engine) => {
+	refuseDowntime(engine);
+	await oneByOneWithSameData(engine, 'before the first member was defragmented', (turn) => changeMemberWithChecks(engine, turn, defragmentMember));
+	await waitForCluster(engine, [], 'all members were defragmented, but the cluster is not healthy', false);
+	await requireSameData(engine, 'after the last member was defragmented');
+	return successResult(engine);
 });
 
 // EXTERNAL MODULE: ./src/plan/state/moved-members.ts
@@ -2309,7 +2354,7 @@ const startDependentUnits = async ({ desired, say }, { site, units }) => {
 		say(`${site.member}: running again: ${(0,dependents/* listUnits */.EN)(running)}`);
 	return states.flatMap(({ unit, state }) => isRunningState(state) ? [] : `${(0,dependents/* listUnits */.EN)([unit])} is ${state}`);
 };
-const waitingForDependentUnits = (context, engine) => (task, policy, driver, ...rest) => {
+const withDependentUnitChecks = (context, engine) => (task, policy, driver, ...rest) => {
 	const hosts = hostsWithDependentUnits(context);
 	const waiting = new Set(hosts.filter(({ leftDown }) => leftDown.length > 0));
 	const triedAfterTurn = new Set();
@@ -2340,12 +2385,12 @@ const waitingForDependentUnits = (context, engine) => (task, policy, driver, ...
 	return engine(task, policy, hosts.length === 0 ? driver : { ...driver, ...checks }, ...rest);
 };
 const resumeDependentsAfterStages = async (stages, context) => {
-	const among = (members) => hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member));
-	await Promise.all(among((0,dependents/* stoppedForGood */.wd)(stages)).map(({ site }) => forgetDependents(site)));
-	const hosts = among((0,dependents/* startedIn */.dW)(stages));
+	const hostsOf = (members) => hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member));
+	await Promise.all(hostsOf((0,dependents/* stoppedForGood */.wd)(stages)).map(({ site }) => forgetDependents(site)));
+	const hosts = hostsOf((0,dependents/* startedIn */.dW)(stages));
 	if (hosts.length === 0)
 		return;
-	await context.part('Check the units that depend on etcd', async () => {
+	await context.group('Check the units that depend on etcd', async () => {
 		const down = await Promise.all(hosts.map(async (host) => (await startDependentUnits(context, host)).map((what) => ({ where: host.site.member, what }))));
 		if (down.flat().length > 0)
 			throw new src_failure/* Failure */.HR({
@@ -2403,10 +2448,10 @@ const isHeldBack = ({ rollout }, name) => rollout?.remaining.includes(name) === 
 const versionAfter = ({ desired: { release }, observed, plan }, member) => release.kept || isHeldBack(plan, member.name)
 	? (0,versions/* servedVersion */.aw)((0,state_hosts/* hostOf */.w4)(observed, member), observed.cluster)
 	: release.version;
-const listedOutside = (members, { cluster }) => (cluster?.members ?? [])
+const otherListedIds = (members, { cluster }) => (cluster?.members ?? [])
 	.filter((row) => !members.some(({ name, peerUrl }) => name === row.name || (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)))
 	.map(({ id }) => id);
-const rollTask = ({ desired, observed, plan }) => {
+const rollingRestartTask = ({ desired, observed, plan }) => {
 	const rolling = (0,stage/* membersIn */.Jp)(plan.stages, 'roll');
 	const { cluster } = observed;
 	// Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
@@ -2443,17 +2488,17 @@ const rollTask = ({ desired, observed, plan }) => {
 		stagesSettings: (0,staged_settings/* stagesSettings */.rI)(plan, observed),
 		upgradesFrom,
 		// A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
-		...(plan.rollout && { leftOut: listedOutside(desired.members, observed) }),
+		...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
 		clusterId: cluster?.clusterId ?? '',
 		full: (0,risks/* fullDatabases */.MA)(observed),
 		minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
 	};
 };
-const leftoversTask = (input) => {
-	const task = rollTask(input);
+const unconfirmedChangesTask = (input) => {
+	const task = rollingRestartTask(input);
 	return {
 		...task,
-		// `roll` gets a member rolled back. One that is held back must not keep new files for its next start.
+		// A marked member is rolled back. One that is held back must not keep new files for its next start.
 		members: task.members.map((member) => ({
 			...member,
 			roll: member.roll || isHeldBack(input.plan, member.name),
@@ -2468,7 +2513,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 		return {
 			name,
 			votes: isVoter(observed, member),
-			// Any version will do: the process must only stay the same, and a roll may have upgraded it.
+			// Any version will do: the process must only stay the same, and a rollout may have upgraded it.
 			version: '',
 			roll: renewal !== undefined,
 			wasDown: (0,state_hosts/* isMemberDown */.Rd)(observed, member),
@@ -2478,7 +2523,7 @@ const renewalTask = ({ desired: { members }, observed, }, renewals) => ({
 		};
 	}),
 	act: 'renew',
-	leftOut: listedOutside(members, observed),
+	leftOut: otherListedIds(members, observed),
 	clusterId: observed.cluster?.clusterId ?? '',
 	full: (0,risks/* fullDatabases */.MA)(observed),
 	minorUpgrade: false,
@@ -2498,14 +2543,16 @@ const defragmentTask = ({ desired: { members }, observed }, items) => ({
 });
 const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 	const { version } = desired.release;
-	// Half-way through a change of release, new members get the oldest, and the others keep what they run.
-	const kept = observed.cluster?.statuses?.some((status) => status.version !== version) ? '' : version;
+	// During a version change, new members get the oldest version, and the others keep the one that they run.
+	const stayingVersion = observed.cluster?.statuses?.some((status) => status.version !== version)
+		? ''
+		: version;
 	return {
 		members: [
 			...staying.map((member) => ({
 				name: member.name,
 				votes: isVoter(observed, member),
-				version: kept,
+				version: stayingVersion,
 				roll: false,
 				...outdatedListField(observed, member.name),
 			})),
@@ -2513,7 +2560,7 @@ const memberTask = ({ desired, observed }, act, { staying, moving }) => {
 				name: member.name,
 				...how,
 				votes: act !== 'join' && isVoter(observed, member),
-				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : kept,
+				version: act === 'join' ? (0,versions/* versionAtJoin */.er)((0,state_hosts/* hostOf */.w4)(observed, member), version) : stayingVersion,
 				roll: true,
 				// A joining member starts with empty data, so its member list cannot be outdated.
 				...(act === 'join' ? {} : outdatedListField(observed, member.name)),
@@ -2547,17 +2594,17 @@ const removedMembers = ({ observed }) => (0,unfinished_turns/* recordedTurns */.
 	: []);
 const finishTurns = (items, context, afterEach) => {
 	const { desired, observed } = context;
-	// The others may be what a later stage adds or repairs.
-	const asked = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => observed.cluster?.statuses?.some(({ member }) => member === name));
-	const task = defragmentTask({ desired: { ...desired, members: asked }, observed }, []);
+	// Only responding members are checked, because a later stage may add or repair the others.
+	const checked = (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).filter(({ name }) => observed.cluster?.statuses?.some(({ member }) => member === name));
+	const task = defragmentTask({ desired: { ...desired, members: checked }, observed }, []);
 	const members = items.map(({ member }) => member);
-	const engine = defineEngine((work) => finishEarlierTurns(work, members, async (member) => afterEach?.(work, member)));
+	const engine = defineEngine((state) => finishEarlierTurns(state, members, async (member) => afterEach?.(state, member)));
 	const isDefrag = desired.operation === 'defrag';
-	return context.runEngine(isDefrag ? task : { ...task, act: desired.operation === 'reboot' ? 'reboot' : 'restart' }, waitingForDependentUnits(context, engine), isDefrag ? DEFRAGMENT_RULES : ROLL_RULES, { asked, gone: removedMembers(context) });
+	return context.runEngine(isDefrag ? task : { ...task, act: desired.operation === 'reboot' ? 'reboot' : 'restart' }, withDependentUnitChecks(context, engine), isDefrag ? DEFRAGMENT_RULES : DEFAULT_RULES, { checked, gone: removedMembers(context) });
 };
 
 // EXTERNAL MODULE: ./src/host/restore.ts
-var restore = __webpack_require__(30132);
+var host_restore = __webpack_require__(30132);
 // EXTERNAL MODULE: ./src/host/roll.ts
 var roll = __webpack_require__(33411);
 // EXTERNAL MODULE: ./src/host/stored-snapshots.ts
@@ -2625,7 +2672,7 @@ var files = __webpack_require__(73285);
 // EXTERNAL MODULE: ./src/host/release.ts + 1 modules
 var host_release = __webpack_require__(87790);
 // EXTERNAL MODULE: ./src/host/service.ts
-var service = __webpack_require__(39609);
+var host_service = __webpack_require__(39609);
 // EXTERNAL MODULE: ./src/plan/changes.ts
 var changes = __webpack_require__(51766);
 // EXTERNAL MODULE: ./src/plan/other-etcds/retired-units.ts
@@ -2712,8 +2759,8 @@ const sendRelease = async (context, host, isMissing = false) => {
 	const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host];
 	const [{ layout }, { release }] = [site, desired];
 	const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version);
-	const place = { binDir: layout.binDir, version: release.version, sha256 };
-	if (!isMissing && (await (0,host_release/* releaseInstalled */.m8)(site, place)))
+	const location = { binDir: layout.binDir, version: release.version, sha256 };
+	if (!isMissing && (await (0,host_release/* releaseInstalled */.m8)(site, location)))
 		debug(`${member.name}: etcd ${release.version} is already installed`);
 	else {
 		const timeoutMs = (0,cluster_sizes/* timeForBytes */.iR)(size, MIN_UPLOAD_RATE);
@@ -2721,7 +2768,7 @@ const sendRelease = async (context, host, isMissing = false) => {
 		onBytes(0);
 		const recordsDigest = layout.adopted !== undefined;
 		await (0,host_release/* uploadArchive */.wG)(site, {
-			...place,
+			...location,
 			archive: path,
 			size,
 			arch,
@@ -2744,9 +2791,10 @@ const installRelease = async (context, host) => {
 
 ;// CONCATENATED MODULE: ./src/apply/check-key-pair.ts
 /*
- * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate checks it, in a scratch member on the host (host/check-key-pair.ts). If that check
- * cannot run, the run continues: a restart or renewal that fails is still rolled back.
+ * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So each
+ * certificate is tested with the etcd binary that will use it, in a temporary etcd on the host
+ * (host/check-key-pair.ts). If that test cannot run, the run continues: a restart or renewal that fails is
+ * still rolled back.
  */
 
 
@@ -2778,7 +2826,7 @@ const adviceOnNewPair = (why) => {
 	return "use a CA whose certificates Go's TLS library accepts";
 };
 const CLOCK_ADVICE = 'synchronise the clocks of that host and this machine (NTP)';
-const requireEtcdAcceptsKeptPair = async (context, host, { release, caChanges }) => {
+const requireEtcdAcceptsCurrentPair = async (context, host, { release, caChanges }) => {
 	const { desired, observed, plan, materials, say } = context;
 	const { member, site } = host;
 	const files = observed.hosts.find((seen) => seen.member === member.name)?.files;
@@ -2794,7 +2842,7 @@ const requireEtcdAcceptsKeptPair = async (context, host, { release, caChanges })
 	if (after.kind === 'accepted')
 		return context.debug(`${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`);
 	if (after.kind === 'rejected') {
-		// The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The
+		// The temporary etcd also rejects pairs that a real one can use, such as one without 127.0.0.1. The
 		// change is to blame only if the same test passes without it.
 		const before = await tryPair(site, { certificatePem }, { caPem: files?.ca?.text ?? caPem });
 		if (before.kind === 'accepted') {
@@ -2803,21 +2851,21 @@ const requireEtcdAcceptsKeptPair = async (context, host, { release, caChanges })
 				where: (0,refusal/* describeHost */.Ys)(site),
 				why: after.why,
 				state: 'no member was restarted for this change',
-				next: after.why.includes('not yet valid') ? CLOCK_ADVICE : KEPT_ADVICE,
+				next: after.why.includes('not yet valid') ? CLOCK_ADVICE : CURRENT_PAIR_ADVICE,
 			});
 		}
 	}
 	say(`${member.name}: could not check whether ${etcd} accepts the member's current certificate: ${after.why}`);
 };
-const KEPT_ADVICE = 'if the problem is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key';
+const CURRENT_PAIR_ADVICE = 'if the problem is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key';
 const tryPair = async (site, pair, { release, caPem }) => {
 	const start = performance.now();
-	const judged = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair });
-	if (judged.kind === 'accepted')
+	const result = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair });
+	if (result.kind === 'accepted')
 		return { kind: 'accepted', took: (0,format/* formatDuration */.a3)(performance.now() - start) };
-	if (judged.kind === 'untried')
-		return judged;
-	const why = (0,exit_reason/* whyKeyPairRejected */.Gh)(judged.said);
+	if (result.kind === 'untried')
+		return result;
+	const why = (0,exit_reason/* whyKeyPairRejected */.Gh)(result.said);
 	return why === ''
 		? { kind: 'untried', why: 'the temporary etcd did not answer' }
 		: { kind: 'rejected', why };
@@ -2853,7 +2901,7 @@ const runsInitialCorruptCheck = ({ etcd }, hosts) => {
 		valuesOf('feature-gates').some((gates = '') => isSetAndNotFalse(/\bInitialCorruptCheck=(\w+)/.exec(gates)?.[1])));
 };
 
-;// CONCATENATED MODULE: ./src/apply/start-in-turn.ts
+;// CONCATENATED MODULE: ./src/apply/start-queue.ts
 
 
 
@@ -2868,7 +2916,7 @@ const newStartQueue = ({ desired, observed, signal, }) => {
 		const started = turn.then(start);
 		afterPrevious = async () => {
 			await turn;
-			const checked = started.then(() => (0,service/* awaitInitialCheck */.Hb)(site, timeoutMs));
+			const checked = started.then(() => (0,host_service/* awaitInitialCheck */.Hb)(site, timeoutMs));
 			await (0,abort/* waitAtMost */._R)(Promise.allSettled([checked]), timeoutMs);
 		};
 		return started;
@@ -2882,6 +2930,7 @@ const timeToJoin = ({ desired, observed }) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/serving.ts
+// Checks that members serve: after their files were corrected, and after they were started.
 
 
 
@@ -2917,16 +2966,16 @@ const waitUntilActive = async (context, onActive) => {
 	const { hosts, live, signal } = context;
 	const timeoutMs = timeToJoin(context);
 	let waiting = hosts;
-	const targets = async (host) => {
-		const state = await (0,service/* serviceState */.Lj)(host.site, { awaitsStart: true });
-		// A member that has become active is told of even if another one still starts, or has failed.
+	const readState = async (host) => {
+		const state = await (0,host_service/* serviceState */.Lj)(host.site, { awaitsStart: true });
+		// An active member is reported even if another one is still starting, or has failed.
 		if (state.activeState === 'active')
 			onActive(host);
 		return { host, state };
 	};
 	const observe = async () => {
 		// `onActive` must not be called after this has thrown.
-		const states = await (0,apply_context/* awaitAllThenThrowFirst */.DP)(waiting.map(targets));
+		const states = await (0,apply_context/* awaitAllThenThrowFirst */.DP)(waiting.map(readState));
 		for (const { host, state } of states)
 			if (hasServiceFailed(state))
 				throw exitFailure(host, state);
@@ -2983,20 +3032,20 @@ const startNewCluster = async (items, context) => {
 	say(`starting ${starting.map(({ member }) => member.name).join(', ')}`);
 	const start = async (host, waits = false) => {
 		const until = waits ? { listensOn: desired.etcd.peerPort } : undefined;
-		await (0,service/* enableAndStart */.xq)(host.site, until);
+		await (0,host_service/* enableAndStart */.xq)(host.site, until);
 		// The journal line is not awaited, because members may already be active.
 		void context.audit(host, `${roll_history/* BOOTSTRAPPED_ENTRY */.xo} etcd ${desired.release.version}`);
 	};
 	const [first] = [...starting].sort(byPeerUrl);
 	const firstStart = first && start(first, starting.length > 1);
-	const work = async (host) => {
+	const startInOrder = async (host) => {
 		if (host === first)
 			return firstStart;
 		// The others start even if the first one fails. The next run then has only one host to repair.
 		await firstStart?.catch(() => undefined);
 		await start(host);
 	};
-	await (0,apply_context/* onAllHosts */.ko)(starting, 'members that were started are left as they are', work, signal);
+	await (0,apply_context/* onAllHosts */.ko)(starting, 'members that were started are left as they are', startInOrder, signal);
 };
 const byPeerUrl = (a, b) => (a.member.peerUrl < b.member.peerUrl ? -1 : 1);
 const removeBootstrapMarkers = (items, context) => (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the cluster is healthy; the next run removes the bootstrap markers', ({ site }) => finishBootstrap(site, filesReadAtStart(site, context)), context.signal);
@@ -3011,45 +3060,45 @@ const fetchReleases = async (items, context) => {
 const STARTED = 'members were started and are left as they are';
 const requireWalOnceActive = async (items, context) => {
 	const { say, signal } = context;
-	const guarding = [];
-	const guardOne = ({ member, site, unit }) => {
+	const unitWrites = [];
+	const requireWal = ({ member, site, unit }) => {
 		const guarded = (0,files/* putUnit */.Yj)(site, unit().settled);
 		// The error is logged at once, because the run may go on to fail with another member's error.
 		guarded.catch((error) => say(`${member.name}: its unit does not yet check that the data exists: ${(0,src_failure/* errorSentence */.O8)(error)}`));
-		guarding.push(guarded);
+		unitWrites.push(guarded);
 	};
 	try {
 		const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
-		await waitUntilActive({ ...context, hosts }, guardOne);
+		await waitUntilActive({ ...context, hosts }, requireWal);
 	}
 	catch (error) {
-		await Promise.allSettled(guarding);
+		await Promise.allSettled(unitWrites);
 		if (error === signal.reason || !(error instanceof src_failure/* Failure */.HR))
 			throw (0,apply_context/* withState */.Q2)(error, `the ${STARTED}`);
 		const step = (0,src_failure/* stepIn */.eC)(error.facts);
 		throw error.withState(`the other ${STARTED}`).withFacts(step ? thenRunAgain(step) : {});
 	}
-	await (0,apply_context/* awaitAll */.AV)(guarding, { signal }).catch((error) => {
+	await (0,apply_context/* awaitAll */.AV)(unitWrites, { signal }).catch((error) => {
 		throw (0,apply_context/* withState */.Q2)(error, `the ${STARTED}`);
 	});
 };
 const NOTHING_STARTED = 'no member was started by this run';
 const prepareHosts = async (items, context) => {
 	const { hosts, materials, observed, signal } = context;
-	const has = ({ member }, act) => items.some((item) => item.member === member.name && item.act === act);
+	const isPlanned = ({ member }, act) => items.some((item) => item.member === member.name && item.act === act);
 	const perform = async (host, act) => {
-		if (has(host, act))
+		if (isPlanned(host, act))
 			await PREPARATIONS[act](context, host);
 	};
 	const work = async (host) => {
 		const { member, site } = host;
-		let diskIsFast;
+		let finishDiskCheck;
 		const setUp = async () => {
 			await perform(host, 'create-user');
 			await perform(host, 'make-directories');
 			await perform(host, 'clear-failed-start');
-			if (has(host, 'make-directories'))
-				diskIsFast = startDiskCheck(context, host);
+			if (isPlanned(host, 'make-directories'))
+				finishDiskCheck = startDiskCheck(context, host);
 			await perform(host, 'note-bootstrap');
 		};
 		let release;
@@ -3058,19 +3107,19 @@ const prepareHosts = async (items, context) => {
 				await (0,files/* ensureDirectories */.m5)(site);
 			// A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
 			// release.
-			const isMissing = has(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w4)(observed, member).binDir?.exists === false;
+			const isMissing = isPlanned(host, 'note-bootstrap') && (0,state_hosts/* hostOf */.w4)(observed, member).binDir?.exists === false;
 			release = await sendRelease(context, host, isMissing);
 		});
-		const places = has(host, 'place-certificates');
-		// The upload needs the network and the key needs the processor, so they run beside the rest.
+		const installsCertificates = isPlanned(host, 'place-certificates');
+		// The upload needs the network and key generation needs the CPU, so both run alongside the setup.
 		await (0,apply_context/* awaitAll */.AV)([
 			setUp(),
-			...(has(host, 'install-release') ? [send(context, host)] : []),
-			...(places ? [materials.certificateFor(member).then(() => undefined)] : []),
+			...(isPlanned(host, 'install-release') ? [send(context, host)] : []),
+			...(installsCertificates ? [materials.certificateFor(member).then(() => undefined)] : []),
 		], { where: member.name, signal });
 		// The unit is written after the disk check: the next run skips the check on a host that has its files.
-		const unit = async () => {
-			await diskIsFast?.();
+		const writeUnit = async () => {
+			await finishDiskCheck?.();
 			await perform(host, 'remove-old-unit');
 			await perform(host, 'write-unit');
 		};
@@ -3078,7 +3127,11 @@ const prepareHosts = async (items, context) => {
 			if (release)
 				await (0,host_release/* activateRelease */.jD)(site, { binDir: site.layout.binDir, ...release });
 		};
-		await (0,apply_context/* awaitAll */.AV)([activate(), unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host, release)] : [])], { where: member.name, signal });
+		await (0,apply_context/* awaitAll */.AV)([
+			activate(),
+			writeUnit(),
+			...(installsCertificates ? [requireEtcdAcceptsFirstPair(context, host, release)] : []),
+		], { where: member.name, signal });
 	};
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, work, signal);
 	await (0,apply_context/* onAllHosts */.ko)(hosts, NOTHING_STARTED, (host) => perform(host, 'place-certificates'), signal);
@@ -3089,7 +3142,7 @@ const requireEtcdAcceptsFirstPair = async (context, host, release) => requireEtc
 }).catch((error) => {
 	throw (0,apply_context/* withState */.Q2)(error, 'no certificate was sent');
 });
-const withDurationLogged = (what, act) => (context, host) => (0,apply_context/* logDuration */.NQ)({ say: context.debug }, host, `${what}: done`, () => act(context, host));
+const withDurationLogged = (what, action) => (context, host) => (0,apply_context/* logDuration */.NQ)({ say: context.debug }, host, `${what}: done`, () => action(context, host));
 const PREPARATIONS = {
 	'create-user': withDurationLogged('create user', async (_, { site }) => {
 		await (0,files/* ensureUser */.yw)(site, site.layout.serviceUser);
@@ -3132,7 +3185,7 @@ var restore_record = __webpack_require__(71959);
 // EXTERNAL MODULE: ./src/plan/restore/cancel.ts
 var cancel = __webpack_require__(41826);
 // EXTERNAL MODULE: ./src/observe/ask.ts
-var observe_ask = __webpack_require__(33309);
+var ask = __webpack_require__(33309);
 // EXTERNAL MODULE: ./src/plan/recovery/stopped.ts
 var stopped = __webpack_require__(1666);
 // EXTERNAL MODULE: external "node:net"
@@ -3141,7 +3194,7 @@ var external_node_net_ = __webpack_require__(77030);
 var promises_ = __webpack_require__(58500);
 // EXTERNAL MODULE: ./src/observe/loopback.ts
 var loopback = __webpack_require__(34567);
-;// CONCATENATED MODULE: ./src/apply/ask-member.ts
+;// CONCATENATED MODULE: ./src/apply/query-member.ts
 
 
 
@@ -3157,7 +3210,7 @@ const UNREF = { ref: false };
 const COMMAND_MS = 2000;
 const PROCESS_MS = 3000;
 const ANSWER_MS = 3500;
-const ask_member_SLOW_MS = 1500;
+const query_member_SLOW_MS = 1500;
 const QUICK_MS = 500;
 const readServiceState = ({ siteOf }, { name }) => {
 	const site = siteOf(name);
@@ -3168,8 +3221,8 @@ const readServiceState = ({ siteOf }, { name }) => {
 		})));
 };
 const readMetrics = async (hosts, member) => {
-	const ask = metricsClientFor(hosts, member);
-	return ask && (0,loopback/* readMetricsPort */.V_)(ask, COMMAND_MS, { withStart: true });
+	const metrics = metricsClientFor(hosts, member);
+	return metrics && (0,loopback/* readMetricsPort */.V_)(metrics, COMMAND_MS, { withStart: true });
 };
 const metricsClientFor = ({ siteOf, loopbackOf }, { name }) => {
 	const site = siteOf(name);
@@ -3182,23 +3235,23 @@ const checkReady = (hosts, member, status) => {
 };
 const servesReads = async (hosts, member, isLearner) => {
 	const site = hosts.siteOf(member.name);
-	const ask = metricsClientFor(hosts, member);
-	if (!site || !ask) {
-		const health = await askFromOtherHosts(hosts, member, observe_ask/* HEALTH */.Pg);
+	const metrics = metricsClientFor(hosts, member);
+	if (!site || !metrics) {
+		const health = await queryFromOtherHosts(hosts, member, ask/* HEALTH */.Pg);
 		return health.ok && readSucceeded(health.value);
 	}
-	const ready = await (0,loopback/* isReady */.i_)(ask, COMMAND_MS);
+	const ready = await (0,loopback/* isReady */.i_)(metrics, COMMAND_MS);
 	if (ready !== undefined)
 		return ready;
-	if (await Promise.race([nobodyListens(site, member), (0,promises_.setTimeout)(COMMAND_MS, false, UNREF)]))
+	if (await Promise.race([isClientPortClosed(site, member), (0,promises_.setTimeout)(COMMAND_MS, false, UNREF)]))
 		return false;
 	if (await Promise.race([isLearner, (0,promises_.setTimeout)(QUICK_MS, false, UNREF)]))
 		return false;
-	const health = await runEtcdctlFrom(hosts, member, member, observe_ask/* HEALTH */.Pg);
+	const health = await runEtcdctlFrom(hosts, member, member, ask/* HEALTH */.Pg);
 	return health.ok && readSucceeded(health.value);
 };
 const readSucceeded = ({ healthy, error }) => healthy || error.startsWith('Active Alarm');
-const askFromOtherHosts = async (hosts, member, question) => {
+const queryFromOtherHosts = async (hosts, member, question) => {
 	const others = hosts.members.filter(({ name }) => name !== member.name && hosts.siteOf(name));
 	let answer = { ok: false, reason: NO_SESSION };
 	for (const other of others) {
@@ -3209,33 +3262,33 @@ const askFromOtherHosts = async (hosts, member, question) => {
 	return answer;
 };
 const readStatus = (hosts, member) => gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member));
-const gatewayOrEtcdctl = async (quick, byEtcdctl) => {
-	const answer = await answerInTime(quick);
+const gatewayOrEtcdctl = async (byGateway, byEtcdctl) => {
+	const answer = await answerInTime(byGateway);
 	return answer.ok ? answer : byEtcdctl();
 };
 const statusByEtcdctl = async (hosts, member) => {
 	const site = hosts.siteOf(member.name);
 	if (!site)
-		return askFromOtherHosts(hosts, member, observe_ask/* STATUS */.XQ);
-	const isClosed = await Promise.race([nobodyListens(site, member), (0,promises_.setTimeout)(COMMAND_MS, undefined, UNREF)]);
+		return queryFromOtherHosts(hosts, member, ask/* STATUS */.XQ);
+	const isClosed = await Promise.race([isClientPortClosed(site, member), (0,promises_.setTimeout)(COMMAND_MS, undefined, UNREF)]);
 	if (isClosed)
 		return { ok: false, reason: `nothing listens on ${member.clientUrl}` };
-	const ask = (from) => runEtcdctlFrom(hosts, from, member, observe_ask/* STATUS */.XQ);
+	const queryFrom = (from) => runEtcdctlFrom(hosts, from, member, ask/* STATUS */.XQ);
 	const { members } = hosts;
 	const index = members.indexOf(member);
 	const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) => hosts.siteOf(name));
 	// A stalled host would cost a further timeout, and an observation must end well before a rollback timer
 	// fires.
 	if (isClosed === undefined && other)
-		return ask(other);
-	const own = await ask(member);
-	// A timeout without a connection error means that the member is slow, whoever asks.
+		return queryFrom(other);
+	const own = await queryFrom(member);
+	// A timeout without a connection error means that the member is slow, so another host would do no better.
 	if (own.ok || /deadline exceeded\)?$/.test(own.reason))
 		return own;
-	const second = other && (await ask(other));
+	const second = other && (await queryFrom(other));
 	return second?.ok ? second : own;
 };
-const nobodyListens = async (site, { address, clientUrl }) => {
+const isClientPortClosed = async (site, { address, clientUrl }) => {
 	// sshd would resolve a name while everything else on the connection waits.
 	if ((0,external_node_net_.isIP)(address) === 0)
 		return false;
@@ -3249,18 +3302,18 @@ const nobodyListens = async (site, { address, clientUrl }) => {
 	}
 };
 const readMemberList = async (hosts, readiness) => {
-	const asked = new Set();
+	const queried = new Set();
 	const lists = [];
 	for (;;) {
-		const found = await Promise.any(hosts.members.map(async (member, index) => {
-			if (asked.has(member) || !(await readiness[index]))
+		const source = await Promise.any(hosts.members.map(async (member, index) => {
+			if (queried.has(member) || !(await readiness[index]))
 				throw new Error('not that one');
 			return member;
 		})).catch(() => undefined);
-		if (!found)
+		if (!source)
 			return (0,raft_members/* mostCompleteList */.ds)(lists);
-		asked.add(found);
-		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () => runEtcdctlFrom(hosts, found, found, observe_ask/* MEMBERS */.kH));
+		queried.add(source);
+		const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(source.name)?.members(COMMAND_MS), () => runEtcdctlFrom(hosts, source, source, ask/* MEMBERS */.kH));
 		// If a member seems never to have started, another member's list may be more complete.
 		if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
 			return listed.value;
@@ -3273,12 +3326,12 @@ const runEtcdctlFrom = ({ siteOf }, from, to, { command, read }) => {
 	const { argv } = command({ endpoint: to.clientUrl, commandTimeoutMs: COMMAND_MS });
 	return answerInTime(site && (0,etcdctl/* etcdctlOn */.z$)(site)(argv, PROCESS_MS).then((result) => read(result, to.clientUrl)));
 };
-const answerInTime = async (work) => {
-	if (!work)
+const answerInTime = async (engine) => {
+	if (!engine)
 		return { ok: false, reason: NO_SESSION };
 	const late = (0,promises_.setTimeout)(ANSWER_MS, { ok: false, reason: 'its host does not answer' }, UNREF);
 	try {
-		return await Promise.race([work, late]);
+		return await Promise.race([engine, late]);
 	}
 	catch (error) {
 		return { ok: false, reason: (0,src_failure/* errorClause */.Y7)(error) };
@@ -3306,43 +3359,43 @@ const start_ANSWER_MS = 3000;
 const KEEP_RUNNING = 'the members that were started keep running';
 const startStoppedMembers = async (items, context) => {
 	const { observed, say, signal } = context;
-	// They start with the units that they have, whatever ports the inputs ask for.
+	// The members start with their existing units, whatever ports the inputs request.
 	const starting = (0,apply_context/* itemsWithHosts */._n)(context, items).map(({ host }) => ({
 		...host,
 		member: (0,settings_settings/* atAddressIn */.nK)((0,settings_settings/* unitSettings */.Ys)((0,state_hosts/* hostOf */.w4)(observed, host.member)), host.member),
 	}));
 	say(`starting ${(0,apply_context/* namesOfHosts */.Z2)(starting)}`);
-	const refused = new Map();
+	const startErrors = new Map();
 	const inTurn = newStartQueue(context);
 	await Promise.all(starting.map(async (host) => {
 		try {
-			await inTurn(host.site, () => (0,service/* startStopped */.IJ)(host.site));
+			await inTurn(host.site, () => (0,host_service/* startStopped */.IJ)(host.site));
 			void context.audit(host, 'started, because it was stopped');
 		}
 		catch (error) {
 			signal.throwIfAborted();
-			refused.set(host, (0,src_failure/* errorSentence */.O8)(error));
+			startErrors.set(host, (0,src_failure/* errorSentence */.O8)(error));
 		}
 	}));
-	const { serving, others } = await waitUntilServing(context, starting, refused);
+	const { serving, others } = await waitUntilServing(context, starting, startErrors);
 	say(`${(0,apply_context/* namesOfHosts */.Z2)(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`);
 	for (const { member } of others)
 		context.warn((0,message/* ofMember */.mB)(member.name, 'etcd was started and does not serve; the cluster has a quorum without it'));
 };
-const waitUntilServing = async (context, starting, refused) => {
+const waitUntilServing = async (context, starting, startErrors) => {
 	const { desired, observed, live, signal, startedAt } = context;
-	// If the cluster has a quorum, what comes next needs every one of these.
-	const { quorum, waiting: before } = (0,stopped/* quorumShortfall */.nK)(desired, observed, startedAt) ?? {
+	// If the cluster already has a quorum, the following stages need every one of these members.
+	const { quorum, waiting: alreadyRunning } = (0,stopped/* quorumShortfall */.nK)(desired, observed, startedAt) ?? {
 		quorum: starting.length,
 		waiting: 0,
 	};
 	const observe = async () => {
-		const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))));
-		const ended = members.filter(({ is }) => is === 'ended');
-		if (before + members.length - ended.length < quorum)
+		const members = await Promise.all(starting.map((host) => readStartState(host, startErrors.get(host))));
+		const ended = members.filter(({ state }) => state === 'ended');
+		if (alreadyRunning + members.length - ended.length < quorum)
 			throw startFailure(ended, observed.cluster !== undefined);
-		const running = members.filter(({ is }) => is !== 'ended').map(({ host }) => host);
-		const isReady = members.every(({ is }) => is !== 'waiting');
+		const running = members.filter(({ state }) => state !== 'ended').map(({ host }) => host);
+		const isReady = members.every(({ state }) => state !== 'waiting');
 		return { running, serving: isReady ? await servingHosts(context, running) : undefined };
 	};
 	const last = await (0,poll/* pollUntil */.g)(observe, ({ running, serving }) => running.length > 0 && serving?.length === running.length, {
@@ -3356,27 +3409,31 @@ const waitUntilServing = async (context, starting, refused) => {
 		throw noQuorumFailure(context, last.running);
 	return { serving, others: starting.filter((host) => !serving.includes(host)) };
 };
-const readStartState = async (host, refused) => {
-	if (refused !== undefined)
-		return { host, is: 'ended', why: refused };
-	const state = await (0,service/* serviceState */.Lj)(host.site);
-	const { activeState, subState, result } = state;
-	return hasEnded(state)
-		? { host, is: 'ended', why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}` }
-		: { host, is: activeState === 'active' ? 'active' : 'waiting', why: '' };
+const readStartState = async (host, startError) => {
+	if (startError !== undefined)
+		return { host, state: 'ended', why: startError };
+	const service = await (0,host_service/* serviceState */.Lj)(host.site);
+	const { activeState, subState, result } = service;
+	return hasEnded(service)
+		? {
+			host,
+			state: 'ended',
+			why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}`,
+		}
+		: { host, state: activeState === 'active' ? 'active' : 'waiting', why: '' };
 };
 const hasEnded = ({ activeState, subState }) => activeState === 'failed' || activeState === 'inactive' || subState.startsWith('auto-restart');
 const servingHosts = async ({ observed, hosts: all }, hosts) => {
 	const serve = await Promise.all(hosts.map(async ({ member, site }) => {
 		const { binaries, adopted } = (0,state_hosts/* hostOf */.w4)(observed, member);
-		// Our unit is active only with a quorum, and the next step installs the tool.
+		// The next step installs etcdctl.
 		if (!binaries.etcdctl && !adopted)
 			return true;
-		const asker = binaries.etcdctl
+		const queryFrom = binaries.etcdctl
 			? site
 			: (all.find((host) => (0,state_hosts/* hostOf */.w4)(observed, host.member).binaries.etcdctl)?.site ?? site);
 		const access = { endpoint: member.clientUrl, commandTimeoutMs: start_ANSWER_MS };
-		const answer = await (0,observe_ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(asker), access }, observe_ask/* HEALTH */.Pg);
+		const answer = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(queryFrom), access }, ask/* HEALTH */.Pg);
 		return answer.ok && readSucceeded(answer.value);
 	}));
 	return hosts.filter((_, index) => serve[index]);
@@ -3431,8 +3488,8 @@ const cancelRestore = async (items, context) => {
 			former,
 		};
 	});
-	await Promise.all(hosts.map((host) => mustNotBeCommitted(context, host)));
-	await putOldClusterBack(context, hosts).catch((error) => {
+	await Promise.all(hosts.map((host) => requireNotCommitted(context, host)));
+	await rollBackToOldCluster(context, hosts).catch((error) => {
 		if (!(error instanceof src_failure/* Failure */.HR))
 			throw error;
 		throw error.withFacts({
@@ -3444,8 +3501,8 @@ const cancelRestore = async (items, context) => {
 		});
 	});
 };
-const mustNotBeCommitted = async ({ unchangedState }, host) => {
-	const { record } = await (0,restore/* readRestoreTraces */.Zb)(host.site);
+const requireNotCommitted = async ({ unchangedState }, host) => {
+	const { record } = await (0,host_restore/* readRestoreTraces */.Zb)(host.site);
 	if (!(0,restore_record/* isRestoreUnfinished */.sz)(record) || record?.phase === 'begun')
 		return;
 	throw new src_failure/* Failure */.HR({
@@ -3458,14 +3515,14 @@ const mustNotBeCommitted = async ({ unchangedState }, host) => {
 		kinds: ['restore-committed'],
 	});
 };
-const putOldClusterBack = async (context, hosts) => {
+const rollBackToOldCluster = async (context, hosts) => {
 	const { desired, signal, warn } = context;
 	const inTurn = newStartQueue(context);
 	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => {
-		await inTurn(host.site, () => (0,restore/* putOldDataBack */.ag)(host.site, host.former, { keepsRecord: true }));
+		await inTurn(host.site, () => (0,host_restore/* putOldDataBack */.ag)(host.site, host.former, { keepsRecord: true }));
 		void context.audit(host, roll_history/* RESTORE_CANCELLED_ENTRY */.go);
 	}), { signal });
-	await letOldMembersServe(context, hosts.filter(({ former }) => former.wasRunning));
+	await waitForOldMembers(context, hosts.filter(({ former }) => former.wasRunning));
 	for (const { member, site } of context.hosts) {
 		await (0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir);
 		await context.restoreHook('after', member).catch((reason) => {
@@ -3473,12 +3530,12 @@ const putOldClusterBack = async (context, hosts) => {
 			warn(`after-member did not complete for ${member.name}: ${(0,src_failure/* errorSentence */.O8)(reason)}`);
 		});
 	}
-	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,restore/* putOldDataBack */.ag)(host.site, { ...host.former, wasRunning: false }))), { signal });
+	await (0,apply_context/* awaitAll */.AV)(hosts.map(async (host) => void (await (0,host_restore/* putOldDataBack */.ag)(host.site, { ...host.former, wasRunning: false }))), { signal });
 };
 const cancel_restore_POLL_INTERVAL_MS = 200;
-const letOldMembersServe = async (context, started) => {
+const waitForOldMembers = async (context, started) => {
 	const isSettled = async (host) => {
-		const { activeState, subState } = await (0,service/* serviceState */.Lj)(host.site);
+		const { activeState, subState } = await (0,host_service/* serviceState */.Lj)(host.site);
 		if (activeState === 'activating')
 			return subState.startsWith('auto-restart');
 		if (activeState !== 'active')
@@ -3496,8 +3553,8 @@ const letOldMembersServe = async (context, started) => {
 // EXTERNAL MODULE: external "node:crypto"
 var external_node_crypto_ = __webpack_require__(77598);
 ;// CONCATENATED MODULE: ./src/engine/swap.ts
-// The steps that a roll and a renewal share: start the revert timer, swap the files, and confirm them. What
-// happens between the swap and the confirmation is their own.
+// The steps that a rolling restart and a certificate renewal share: start the rollback timer, swap the files,
+// and confirm them. apply/ssh-driver.ts runs a host script for each, such as host/sh/roll/swap.sh.
 
 
 
@@ -3505,75 +3562,81 @@ var external_node_crypto_ = __webpack_require__(77598);
 
 
 const SLACK_MS = 60_000;
-const FILES_WORDS = {
+const FILES_WORDING = {
 	why: (cause) => causeFacts(cause).why,
 	notSwapped: 'its new files could not be put in place',
 	tooLate: 'its host rolled it back before it could be confirmed',
 	notConfirmed: (member) => `${member} became healthy but could not be confirmed`,
 	timerActs: (leftMs) => `rolls it back automatically ${leftMs > 0 ? `within ${(0,format/* formatDuration */.a3)(leftMs)}` : 'now'}`,
 };
-const CERTIFICATE_WORDS = {
+const CERTIFICATE_WORDING = {
 	why: src_failure/* errorClause */.Y7,
 	notSwapped: 'its new certificate could not be put in place',
 	tooLate: 'its host rolled back its certificate before the new one could be confirmed',
 	notConfirmed: () => 'its new certificate is served but could not be confirmed',
 	timerActs: () => 'rolls back to the old certificate automatically',
 };
-const swapWords = ({ task }) => (task.act === 'renew' ? CERTIFICATE_WORDS : FILES_WORDS);
-const armAndSwap = async (work, member, view, beforeSwap) => {
-	const { driver, policy } = work;
+const swapWording = ({ task }) => (task.act === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING);
+const armAndSwap = async (engine, member, view, beforeSwap) => {
+	const { driver, policy } = engine;
 	const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000);
 	const pending = {
 		member,
 		version: findMember(view, member)?.status?.version,
 		armedUntil: driver.now() + seconds * 1000,
 	};
-	pending.pid = await stepOrRevert(work, pending, {
+	pending.pid = await stepOrRollBack(engine, pending, {
 		phase: 'arm',
 		what: 'the rollback timer on its host could not be started',
 		call: () => driver.arm(member, seconds),
 	});
-	if (work.cancelledAt === undefined)
+	if (engine.cancelledAt === undefined)
 		await beforeSwap?.(pending);
-	if (work.cancelledAt !== undefined)
+	if (engine.cancelledAt !== undefined)
 		return pending;
-	await stepOrRevert(work, pending, {
+	await stepOrRollBack(engine, pending, {
 		phase: 'swap',
-		what: swapWords(work).notSwapped,
+		what: swapWording(engine).notSwapped,
 		call: () => driver.swap(member),
 	});
 	return pending;
 };
-const stepOrRevert = async (work, pending, { phase, what, call, started = false }) => {
-	enterPhase(work, pending.member, phase);
+const stepOrRollBack = async (engine, pending, { phase, what, call, started = false }) => {
+	enterPhase(engine, pending.member, phase);
 	try {
 		return await call();
 	}
 	catch (cause) {
-		throw await revertAndExplain(work, pending, { what, why: swapWords(work).why(cause), cause, started });
+		throw await rollBackAndExplain(engine, pending, {
+			what,
+			why: swapWording(engine).why(cause),
+			cause,
+			started,
+		});
 	}
 };
-const confirmSwap = async (work, pending, confirmation) => {
+const confirmSwap = async (engine, pending, confirmation) => {
 	const { member, armedUntil } = pending;
-	const words = swapWords(work);
-	enterPhase(work, member, 'confirm');
-	const outcome = await sendConfirmation(work, pending, confirmation);
+	const wording = swapWording(engine);
+	enterPhase(engine, member, 'confirm');
+	const outcome = await sendConfirmation(engine, pending, confirmation);
 	if (outcome === 'confirmed')
 		return;
 	if (outcome === 'reverted') {
-		const state = await awaitAndDescribeRevert(work, pending);
-		throw rollFailure(work, { what: words.tooLate, member, inHand: true, reverted: true, state });
+		const state = await awaitAndDescribeRollback(engine, pending);
+		throw rolloutFailure(engine, { what: wording.tooLate, member, inHand: true, reverted: true, state });
 	}
-	throw rollFailure(work, {
-		what: words.notConfirmed(member),
+	throw rolloutFailure(engine, {
+		what: wording.notConfirmed(member),
 		member,
 		inHand: true,
 		why: 'its host did not answer',
-		state: `unless the confirmation reached it, its host ${words.timerActs(armedUntil - work.driver.now())}`,
+		state: `unless the confirmation reached it, its host ${wording.timerActs(armedUntil - engine.driver.now())}`,
 	});
 };
 
 ;// CONCATENATED MODULE: ./src/engine/renew.ts
+// Certificate renewal: replaces each member's key and certificate without a restart.
 
 
 
@@ -3586,17 +3649,17 @@ const confirmSwap = async (work, pending, confirmation) => {
 
 
 
-const nextRenewal = (view, task, done, sick) => {
+const nextRenewal = (view, task, done, unhealthy) => {
 	const waiting = task.members.filter(({ name, roll }) => roll && !done.includes(name));
 	if (waiting.length === 0)
 		return { kind: 'finished' };
 	const cutOff = waiting.find(({ name, cutOff }) => cutOff === true && !isHostUnreachable(view, name));
 	if (cutOff)
 		return { kind: 'next', member: cutOff.name };
-	const other = sick.find(({ member }) => sick.length > 1 || !waiting.some(({ name }) => name === member));
+	const other = unhealthy.find(({ member }) => unhealthy.length > 1 || !waiting.some(({ name }) => name === member));
 	if (other)
 		return { kind: 'blocked', ...other };
-	const repair = waiting.find(({ name }) => name === sick[0]?.member);
+	const repair = waiting.find(({ name }) => name === unhealthy[0]?.member);
 	if (repair)
 		return { kind: 'next', member: repair.name };
 	const leader = findLeader(view)?.name;
@@ -3604,49 +3667,52 @@ const nextRenewal = (view, task, done, sick) => {
 	return { kind: 'next', member: next.name };
 };
 const VERIFY_MS = 10_000;
-const renewMember = async (work, turn, prove) => {
+const renewMember = async (engine, turn, verify) => {
 	const { member } = turn;
-	const { driver } = work;
-	const view = await gateBeforeRenewal(work, turn);
-	const pending = await armAndSwap(work, member, view);
-	if (work.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
+	const { driver } = engine;
+	const view = await gateBeforeRenewal(engine, turn);
+	const pending = await armAndSwap(engine, member, view);
+	if (engine.cancelledAt === undefined && findMember(view, member)?.mainPid === 0) {
 		const call = () => driver.restart(member);
-		await stepOrRevert(work, pending, { phase: 'restart', what: `${member} could not be started`, call });
+		await stepOrRollBack(engine, pending, { phase: 'restart', what: `${member} could not be started`, call });
 	}
-	if (work.cancelledAt !== undefined) {
-		const what = `${(0,abort/* describeAbort */.e$)(work.signal)} before it was confirmed`;
-		throw await revertAndExplain(work, pending, { what, started: false });
+	if (engine.cancelledAt !== undefined) {
+		const what = `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`;
+		throw await rollBackAndExplain(engine, pending, { what, started: false });
 	}
-	await verifyOrRollBack(work, turn, pending, prove);
-	if (!wasCutOff(work, member))
-		await soakOrRevert(work, turn, pending, view);
-	await confirmSwap(work, pending, { done: 'certificate renewed, without a restart', isSoaked: true });
-	work.rolled.push(member);
-	endPhase(work, true);
+	await verifyOrRollBack(engine, turn, pending, verify);
+	if (!wasCutOff(engine, member))
+		await soakOrRollBack(engine, turn, pending, view);
+	await confirmSwap(engine, pending, {
+		journalEntry: 'certificate renewed, without a restart',
+		isSoaked: true,
+	});
+	engine.changed.push(member);
+	endPhase(engine, true);
 };
 const wasCutOff = ({ task }, member) => task.members.some(({ name, cutOff }) => name === member && cutOff === true);
-const gateBeforeRenewal = async (work, { member, sick }) => {
-	enterPhase(work, member, 'gate');
-	const until = work.driver.now() + work.policy.timeoutMs;
-	const judge = wasCutOff(work, member)
+const gateBeforeRenewal = async (engine, { member, unhealthy }) => {
+	enterPhase(engine, member, 'gate');
+	const until = engine.driver.now() + engine.policy.timeoutMs;
+	const check = wasCutOff(engine, member)
 		? () => ({ ok: true })
-		: judgeBeforeChange(work, member, sick);
-	const { verdict, view, cancelled } = await waitFor(work, judge, { until, closely: [member] });
+		: preChangeCheck(engine, member, unhealthy);
+	const { verdict, view, cancelled } = await waitFor(engine, check, { until, closely: [member] });
 	if (cancelled)
-		throw cancelledBefore(work, `${member} was touched`);
+		throw cancelledBefore(engine, `${member} was touched`);
 	if (verdict.ok && view)
 		return view;
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		what: `the cluster is not healthy, so the certificate of ${member} was not replaced`,
 		...refusalFacts(verdict),
 	});
 };
-const verifyOrRollBack = async (work, turn, pending, prove) => {
-	enterPhase(work, turn.member, 'prove');
-	const failed = await verifyWithRetries(work, turn, pending, prove);
+const verifyOrRollBack = async (engine, turn, pending, verify) => {
+	enterPhase(engine, turn.member, 'prove');
+	const failed = await verifyWithRetries(engine, turn, pending, verify);
 	if (failed === undefined)
 		return;
-	throw await revertAndExplain(work, pending, {
+	throw await rollBackAndExplain(engine, pending, {
 		what: hadNoHandshake(failed.error)
 			? 'its new certificate could not be checked'
 			: 'its new certificate is rejected',
@@ -3656,36 +3722,36 @@ const verifyOrRollBack = async (work, turn, pending, prove) => {
 };
 const NO_HANDSHAKE = /connection refused|ECONNREFUSED|no route to host|unreachable|timed out/i;
 const hadNoHandshake = (error) => (0,src_failure/* errorChain */.eB)(error).some((one) => one instanceof src_failure/* NoAnswer */.W_) || NO_HANDSHAKE.test((0,src_failure/* errorClause */.Y7)(error));
-const verifyWithRetries = async (work, { member, sick }, pending, prove) => {
-	const { driver, policy, task } = work;
-	const timeoutMs = wasCutOff(work, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
+const verifyWithRetries = async (engine, { member, unhealthy }, pending, verify) => {
+	const { driver, policy, task } = engine;
+	const timeoutMs = wasCutOff(engine, member) ? policy.timeoutMs : Math.min(VERIFY_MS, policy.timeoutMs);
 	const until = Math.min(driver.now() + timeoutMs, pending.armedUntil - RESERVE_MS);
-	const beside = task.members
+	const peers = task.members
 		.map(({ name }) => name)
-		.filter((name) => name !== member && (work.rolled.includes(name) || !isUnfitAsPeer(work, sick, name)));
-	return retry(work, () => prove(member, { beside, serves: task.clusterId !== '' }), {
-		shouldStop: () => work.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
-		wake: work.signal,
+		.filter((name) => name !== member && (engine.changed.includes(name) || !isUnfitAsPeer(engine, unhealthy, name)));
+	return retry(engine, () => verify(member, { peers, serves: task.clusterId !== '' }), {
+		shouldStop: () => engine.cancelledAt !== undefined || driver.now() + policy.pollMs > until,
+		wake: engine.signal,
 	}).then(() => undefined, (error) => ({ error }));
 };
-const isUnfitAsPeer = (work, sick, name) => wasCutOff(work, name) || sick.includes(name);
-const soakOrRevert = async (work, { member, sick }, pending, before) => {
-	const { driver, policy } = work;
+const isUnfitAsPeer = (engine, unhealthy, name) => wasCutOff(engine, name) || unhealthy.includes(name);
+const soakOrRollBack = async (engine, { member, unhealthy }, pending, before) => {
+	const { driver, policy } = engine;
 	const seen = findMember(before, member);
 	const process = seen && seen.mainPid !== 0 ? { pid: seen.mainPid, restarts: seen.restarts } : undefined;
-	enterPhase(work, member, 'soak');
-	const itself = steadyMemberCheck(work, { ...memberRequirements(work, member), process }, sick);
-	const others = judgeAllExcept(work, [member, ...sick]);
+	enterPhase(engine, member, 'soak');
+	const checkItself = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process }, unhealthy);
+	const checkOthers = clusterCheckExcept(engine, [member, ...unhealthy]);
 	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS);
-	const { verdict, view, cancelled } = await waitFor(work, (latest, index) => {
-		const verdict = itself(latest, index);
-		return verdict.ok ? others(latest, index) : verdict;
+	const { verdict, view, cancelled } = await waitFor(engine, (latest, index) => {
+		const verdict = checkItself(latest, index);
+		return verdict.ok ? checkOthers(latest, index) : verdict;
 	}, { until, steadyMs: policy.soakMs, closely: [member], onCancel: 'finish' });
 	if (verdict.ok)
 		return;
-	throw await revertAndExplain(work, pending, {
+	throw await rollBackAndExplain(engine, pending, {
 		what: cancelled
-			? `${(0,abort/* describeAbort */.e$)(work.signal)} before it was confirmed`
+			? `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was confirmed`
 			: `${member} did not stay healthy with its new certificate`,
 		...(cancelled ? {} : { why: describeRefusal(verdict, member), blames: verdict.member }),
 		seen: view,
@@ -3698,43 +3764,43 @@ const ignoringAlarmsAndSize = (view) => ({
 	members: view.members.map((member) => member.status ? { ...member, status: { ...member.status, dbSize: 0 } } : member),
 });
 const RENEW_RULES = {
-	judgeMember: (view, want) => judgeMember(ignoringAlarmsAndSize(view), want),
-	judgeCluster: (view, want) => judgeCluster(ignoringAlarmsAndSize(view), want),
+	checkMember: (view, required) => checkMember(ignoringAlarmsAndSize(view), required),
+	checkCluster: (view, required) => checkCluster(ignoringAlarmsAndSize(view), required),
 	nextMember: nextRenewal,
 };
-const createRenewalEngine = (prove) => defineEngine(async (work) => {
-	await settleUnconfirmedMembers(work, 'continue');
-	await oneByOne(work, (turn) => renewMember(work, turn, prove));
-	await verifyAfterRenewal(work);
-	return successResult(work);
+const createRenewalEngine = (verify) => defineEngine(async (engine) => {
+	await resolveUnconfirmedMembers(engine, 'continue');
+	await oneByOne(engine, (turn) => renewMember(engine, turn, verify));
+	await verifyAfterRenewal(engine);
+	return successResult(engine);
 });
-const verifyAfterRenewal = async (work) => {
-	const { driver, policy, task } = work;
-	if (work.rolled.length === 0)
+const verifyAfterRenewal = async (engine) => {
+	const { driver, policy, task } = engine;
+	if (engine.changed.length === 0)
 		return;
-	enterPhase(work, '', 'whole cluster');
-	const { verdict, cancelled } = await waitFor(work, (view, index) => judgeRenewed(work, view, index), {
+	enterPhase(engine, '', 'whole cluster');
+	const { verdict, cancelled } = await waitFor(engine, (view, index) => checkRenewed(engine, view, index), {
 		until: driver.now() + policy.timeoutMs,
 	});
 	if (cancelled)
-		throw cancelledBefore(work, 'the health check of the whole cluster had finished');
+		throw cancelledBefore(engine, 'the health check of the whole cluster had finished');
 	if (verdict.ok)
 		return;
 	if (task.clusterId === '')
 		return driver.say(`the new certificates are served, but ${describeRefusal(verdict)}`);
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		what: 'the new certificates are served, but the cluster is not healthy',
 		...refusalFacts(verdict),
 	});
 };
-const judgeRenewed = (work, view, index) => {
-	const { task, rules } = work;
-	const repaired = task.members.some(({ name, cutOff }) => cutOff === true && work.rolled.includes(name));
+const checkRenewed = (engine, view, index) => {
+	const { task, rules } = engine;
+	const repaired = task.members.some(({ name, cutOff }) => cutOff === true && engine.changed.includes(name));
 	if (!repaired)
-		return judgeAllExcept(work, [])(view, index);
-	for (const name of work.rolled) {
+		return clusterCheckExcept(engine, [])(view, index);
+	for (const name of engine.changed) {
 		const clusterId = task.clusterId || (findMember(view, name)?.status?.clusterId ?? '');
-		const verdict = rules.judgeMember(view, { ...memberRequirements(work, name), clusterId });
+		const verdict = rules.checkMember(view, { ...memberRequirements(engine, name), clusterId });
 		if (!verdict.ok)
 			return verdict;
 	}
@@ -3742,6 +3808,7 @@ const judgeRenewed = (work, view, index) => {
 };
 
 ;// CONCATENATED MODULE: ./src/engine/members.ts
+// Membership changes: the engines that add, move and remove members one at a time.
 
 
 
@@ -3754,142 +3821,142 @@ const judgeRenewed = (work, view, index) => {
 
 
 const members_RETRY_MS = 500;
-const retryRequest = async (work, member, { phase, what, state, ask }) => {
-	const { driver, policy, signal } = work;
-	enterPhase(work, member, phase);
+const retryRequest = async (engine, member, { phase, what, state, send }) => {
+	const { driver, policy, signal } = engine;
+	enterPhase(engine, member, phase);
 	const until = driver.now() + policy.timeoutMs;
 	const shouldStop = () => signal.aborted || driver.now() + members_RETRY_MS > until;
-	return retry(work, ask, { shouldStop, everyMs: members_RETRY_MS, wake: signal }).catch((cause) => {
+	return retry(engine, send, { shouldStop, everyMs: members_RETRY_MS, wake: signal }).catch((cause) => {
 		if (signal.aborted)
-			throw cancelledBefore(work, `the change of ${member} was complete; ${state}`);
-		throw rollFailure(work, { what, member, ...causeFacts(cause), state, cause });
+			throw cancelledBefore(engine, `the change of ${member} was complete; ${state}`);
+		throw rolloutFailure(engine, { what, member, ...causeFacts(cause), state, cause });
 	});
 };
-const chooseCoordinator = async (work, member) => {
-	const { view } = await observe(work, []);
-	const serving = servingVoters(work, view);
+const chooseCoordinator = async (engine, member) => {
+	const { view } = await observe(engine, []);
+	const serving = servingVoters(engine, view);
 	const others = serving.filter(({ name }) => name !== member);
 	const leader = findLeader(view)?.name;
-	const through = others.find(({ name }) => name === leader) ?? others[0] ?? serving[0];
-	if (!through)
+	const coordinator = others.find(({ name }) => name === leader) ?? others[0] ?? serving[0];
+	if (!coordinator)
 		throw new Error('no voting member is healthy');
-	return through.name;
+	return coordinator.name;
 };
 const STILL_A_LEARNER = 'it is still a learner without a vote; the next run continues with it';
 const MAX_START_RETRIES = 2;
-const startLearnerAndCatchUp = async (work, member, { before, runs }) => {
-	const { driver, policy } = work;
-	for (let again = 0;; again++) {
-		if (!runs || again > 0) {
-			await retryRequest(work, member, {
+const startLearnerAndCatchUp = async (engine, member, { before, isRunning }) => {
+	const { driver, policy } = engine;
+	for (let retries = 0;; retries++) {
+		if (!isRunning || retries > 0) {
+			await retryRequest(engine, member, {
 				phase: 'start',
 				what: `${member} could not be started`,
 				state: STILL_A_LEARNER,
-				ask: () => driver.found(member),
+				send: () => driver.startNewMember(member),
 			});
 		}
-		enterPhase(work, member, 'catch up');
+		enterPhase(engine, member, 'catch up');
 		// Copying takes longer for a larger database.
 		const busyMs = (0,cluster_sizes/* timeForDatabase */.eH)(findLeader(before)?.status?.dbSize ?? 0);
-		const waited = await waitFor(work, judgeLearner(work, member), {
+		const waited = await waitFor(engine, learnerCheck(engine, member), {
 			until: driver.now() + busyMs + policy.timeoutMs,
 			closely: [member],
 		});
 		if (waited.verdict.ok)
 			return;
 		if (waited.cancelled)
-			throw cancelledBefore(work, `${member} had caught up; ${STILL_A_LEARNER}`);
-		if (hasExited(waited) && again < MAX_START_RETRIES)
+			throw cancelledBefore(engine, `${member} had caught up; ${STILL_A_LEARNER}`);
+		if (hasExited(waited) && retries < MAX_START_RETRIES)
 			continue;
 		const isCopying = waited.verdict.condition === 'caught up';
-		const why = await whyUnhealthy(work, member, waited.verdict.reason, waited.view);
-		throw rollFailure(work, {
+		const why = await whyUnhealthy(engine, member, waited.verdict.reason, waited.view);
+		throw rolloutFailure(engine, {
 			what: `${member} did not catch up with the others`,
 			member,
 			why,
 			shown: true,
 			state: STILL_A_LEARNER,
-			...(isCopying && waitLonger(`${member} was still copying the data`)),
+			...(isCopying && waitLongerAdvice(`${member} was still copying the data`)),
 		});
 	}
 };
-const assertCaughtUp = async (work, member) => {
-	const { view, index } = await observe(work, []);
-	const verdict = judgeLearner(work, member)(view, index);
+const assertCaughtUp = async (engine, member) => {
+	const { view, index } = await observe(engine, []);
+	const verdict = learnerCheck(engine, member)(view, index);
 	if (!verdict.ok)
 		throw new Error(verdict.reason);
 };
 const hasExited = ({ verdict }) => !verdict.ok && verdict.final && verdict.condition === 'service runs';
-const judgeLearner = (work, member) => (view, index) => acceptsNoLogin(findMember(view, member))
+const learnerCheck = (engine, member) => (view, index) => isLearnerRejectingAuth(findMember(view, member))
 	? { ok: true }
-	: work.rules.judgeMember(asVoter(view, member), { ...memberRequirements(work, member), index });
-const acceptsNoLogin = (member) => member?.reason.includes('not supported for learner') === true;
+	: engine.rules.checkMember(asVoter(view, member), { ...memberRequirements(engine, member), index });
+const isLearnerRejectingAuth = (member) => member?.reason.includes('not supported for learner') === true;
 const asVoter = (view, name) => ({
 	...view,
 	members: view.members.map((member) => member.name === name && member.status
 		? { ...member, ready: true, status: { ...member.status, isLearner: false } }
 		: member),
 });
-const createJoinEngine = (settle, beforePromotion) => defineEngine(async (work) => {
-	const { driver } = work;
-	await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, async (_, { member }, view) => {
-		const id = await joinMember(work, member, view, beforePromotion);
-		work.rolled.push(member);
+const createJoinEngine = (afterPromotion, beforePromotion) => defineEngine(async (engine) => {
+	const { driver } = engine;
+	await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }, view) => {
+		const id = await joinMember(engine, member, view, beforePromotion);
+		engine.changed.push(member);
 		const logDeferred = (error) => driver.say(`${member}: left to the next run: ${(0,src_failure/* errorSentence */.O8)(error)}`);
-		await settle(member).catch(logDeferred);
+		await afterPromotion(member).catch(logDeferred);
 		await driver.audit(member, `${roll_history/* JOINED_ENTRY */.lP} as member ${id}`).catch(logDeferred);
 	}));
-	return successResult(work);
+	return successResult(engine);
 });
-const joinMember = async (work, member, before, beforePromotion) => {
-	const { driver } = work;
-	const id = await retryRequest(work, member, {
+const joinMember = async (engine, member, before, beforePromotion) => {
+	const { driver } = engine;
+	const id = await retryRequest(engine, member, {
 		phase: 'add',
 		what: `${member} could not be added to the member list`,
 		state: 'the cluster is unchanged',
-		ask: async () => driver.addLearner(member, await chooseCoordinator(work, member)),
+		send: async () => driver.addLearner(member, await chooseCoordinator(engine, member)),
 	});
-	work.ids.set(member, id);
+	engine.ids.set(member, id);
 	// An earlier run may have started it, and it may have copied a lot already.
-	const runs = findMember(before, member)?.status?.memberId === id;
-	await startLearnerAndCatchUp(work, member, { before, runs });
-	await retryRequest(work, member, {
+	const isRunning = findMember(before, member)?.status?.memberId === id;
+	await startLearnerAndCatchUp(engine, member, { before, isRunning });
+	await retryRequest(engine, member, {
 		phase: 'promote',
 		what: `${member} could not be promoted to a voter`,
 		state: STILL_A_LEARNER,
-		ask: async () => {
+		send: async () => {
 			await beforePromotion?.(member);
-			const through = await chooseCoordinator(work, member);
-			await assertCaughtUp(work, member);
-			await driver.promote(member, id, through);
+			const coordinator = await chooseCoordinator(engine, member);
+			await assertCaughtUp(engine, member);
+			await driver.promote(member, id, coordinator);
 		},
 	});
-	await soakNewVoter(work, member);
+	await soakNewVoter(engine, member);
 	return id;
 };
-const soakNewVoter = async (work, member) => {
-	const judge = steadyMemberCheck(work, memberRequirements(work, member));
-	const { verdict, cancelled } = await soakMember(work, member, { judge });
+const soakNewVoter = async (engine, member) => {
+	const check = steadyMemberCheck(engine, memberRequirements(engine, member));
+	const { verdict, cancelled } = await soakMember(engine, member, { check });
 	if (verdict.ok)
 		return;
 	if (cancelled)
-		throw cancelledBefore(work, `${member} was seen to stay healthy; it is a voter now`);
-	throw rollFailure(work, {
+		throw cancelledBefore(engine, `${member} was seen to stay healthy; it is a voter now`);
+	throw rolloutFailure(engine, {
 		what: `${member} was promoted to a voter but is not healthy`,
 		...refusalFacts(verdict),
 		member,
 		state: 'it remains a member, and the others are unchanged',
 	});
 };
-const createMoveEngine = (move) => defineEngine(async (work) => {
-	refuseDowntime(work);
-	await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, async (_, { member }) => {
-		enterPhase(work, member, 'move');
+const createMoveEngine = (move) => defineEngine(async (engine) => {
+	refuseDowntime(engine);
+	await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, async (_, { member }) => {
+		enterPhase(engine, member, 'move');
 		try {
-			await move(member, () => chooseCoordinator(work, member));
+			await move(member, () => chooseCoordinator(engine, member));
 		}
 		catch (cause) {
-			throw rollFailure(work, {
+			throw rolloutFailure(engine, {
 				what: `${member} could not be moved`,
 				member,
 				...causeFacts(cause),
@@ -3897,53 +3964,51 @@ const createMoveEngine = (move) => defineEngine(async (work) => {
 				cause,
 			});
 		}
-		work.driver.noteRestart(member);
-		work.rolled.push(member);
+		engine.driver.noteRestart(member);
+		engine.changed.push(member);
 	}));
-	return successResult(work);
+	return successResult(engine);
 });
-const removeEngine = defineEngine(async (work) => {
-	await oneByOne(work, (turn) => changeMemberWithChecks(work, turn, removeMember));
-	return successResult(work);
+const removeEngine = defineEngine(async (engine) => {
+	await oneByOne(engine, (turn) => changeMemberWithChecks(engine, turn, removeMember));
+	return successResult(engine);
 });
-const removeMember = async (work, { member, sick }) => {
-	const { driver, task } = work;
+const removeMember = async (engine, { member, unhealthy }) => {
+	const { driver, task } = engine;
 	const id = task.members.find(({ name }) => name === member)?.leaves ?? '';
-	await retryRequest(work, member, {
+	await retryRequest(engine, member, {
 		phase: 'remove',
 		what: `${member} could not be removed from the member list`,
 		state: 'unless the answer was lost, it is still a member',
-		ask: async () => {
-			// Another member may have gone down since the gate, above all before a retry.
-			const { view, index } = await observe(work);
-			const others = judgeAllExcept(work, [...sick, member])(view, index);
+		send: async () => {
+			// Another member may have gone down since the gate, especially before a retry.
+			const { view, index } = await observe(engine);
+			const others = clusterCheckExcept(engine, [...unhealthy, member])(view, index);
 			if (!others.ok)
 				throw new Error(others.reason);
-			return driver.remove(id, await chooseCoordinator(work, member));
+			return driver.remove(id, await chooseCoordinator(engine, member));
 		},
 	});
-	work.rolled.push(member);
+	engine.changed.push(member);
 };
-const nextChange = (view, { members }, done, sick) => {
+const nextChange = (view, { members }, done, unhealthy) => {
 	const waiting = members.filter(({ name, roll }) => roll && !done.includes(name)).map(({ name }) => name);
 	if (waiting.length === 0)
 		return { kind: 'finished' };
 	const taskFor = (name) => members.find((member) => member.name === name);
-	const ill = sick.filter(({ member }) => !isOutsideCluster(taskFor(member), done));
+	const unhealthyInCluster = unhealthy.filter(({ member }) => !isOutsideCluster(taskFor(member), done));
 	const leader = findLeader(view)?.name;
-	const next = waiting.find((name) => ill.some(({ member }) => member === name)) ??
+	const next = waiting.find((name) => unhealthyInCluster.some(({ member }) => member === name)) ??
 		waiting.find((name) => name !== leader) ??
 		waiting[0];
-	const other = ill.find(({ member }) => member !== next && taskFor(member).leaves === undefined);
+	const other = unhealthyInCluster.find(({ member }) => member !== next && taskFor(member).leaves === undefined);
 	return other ? { kind: 'blocked', ...other } : { kind: 'next', member: next };
 };
-const MEMBER_RULES = { ...ROLL_RULES, nextMember: nextChange };
+const MEMBER_RULES = { ...DEFAULT_RULES, nextMember: nextChange };
 
-;// CONCATENATED MODULE: ./src/engine/roll.ts
-
-
-
-
+;// CONCATENATED MODULE: ./src/engine/rolling-restart.ts
+// The rolling restart that applies an upgrade or new settings. `rollingRestartEngine`, at the end of this
+// file, takes the members in turn (turns.ts), and `swapAndRestart` changes one member.
 
 
 
@@ -3959,13 +4024,17 @@ const MEMBER_RULES = { ...ROLL_RULES, nextMember: nextChange };
 
 
 
-const rollMember = async (work, turn, view) => {
+
+
+
+
+const swapAndRestart = async (engine, turn, view) => {
 	const { member } = turn;
-	const target = targetVersion(work, member);
-	const why = whyCannotGoBack(view, target);
+	const target = targetVersion(engine, member);
+	const why = whyCannotDowngrade(view, target);
 	if (why !== undefined) {
 		const next = 'run again, with allow-downgrade set to true: that prepares the data again';
-		throw rollFailure(work, {
+		throw rolloutFailure(engine, {
 			what: `${member} would not start on etcd ${target}`,
 			member,
 			why,
@@ -3973,147 +4042,150 @@ const rollMember = async (work, turn, view) => {
 			next,
 		});
 	}
-	const moves = work.task.members.find(({ name }) => name === member)?.moves;
+	const moves = engine.task.members.find(({ name }) => name === member)?.moves;
 	// Changing the member list needs a quorum, which may only return with this restart.
-	const canReaddressNow = servingVoters(work, view).length > 0;
-	const pending = await armAndSwap(work, member, view, async (armed) => {
-		if (moves && canReaddressNow)
-			await readdressBeforeRestart(work, armed, moves);
+	const hasQuorum = servingVoters(engine, view).length > 0;
+	const pending = await armAndSwap(engine, member, view, async (armed) => {
+		if (moves && hasQuorum)
+			await updatePeerUrlBeforeRestart(engine, armed, moves);
 	});
-	await checkBeforeRestart(work, turn, pending);
-	await stepOrRevert(work, pending, {
+	await checkBeforeRestart(engine, turn, pending);
+	await stepOrRollBack(engine, pending, {
 		phase: 'restart',
 		what: `${member} could not be restarted`,
-		call: () => work.driver.restart(member),
+		call: () => engine.driver.restart(member),
 		started: true,
 	});
-	const want = { ...memberRequirements(work, member), notPid: pending.pid };
-	await gateAndConfirm(work, turn, pending, want);
-	if (moves && !canReaddressNow)
-		await readdressAfterRestart(work, member, moves);
-	work.rolled.push(member);
+	const required = { ...memberRequirements(engine, member), oldPid: pending.pid };
+	await gateAndConfirm(engine, turn, pending, required);
+	if (moves && !hasQuorum)
+		await updatePeerUrlAfterRestart(engine, member, moves);
+	engine.changed.push(member);
 };
-const readdressBeforeRestart = async (work, pending, { id, from, to }) => {
+const updatePeerUrlBeforeRestart = async (engine, pending, { id, from, to }) => {
 	const { member, version } = pending;
 	// The old address is only worth restoring if the member served there.
 	if (version !== undefined)
-		pending.afterRevert = () => restoreOldAddress(work, member, { id, from, to });
-	await stepOrRevert(work, pending, {
+		pending.afterRollback = () => restoreOldAddress(engine, member, { id, from, to });
+	await stepOrRollBack(engine, pending, {
 		phase: 'move',
 		what: 'its new address could not be written to the member list',
-		call: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
+		call: async () => engine.driver.updatePeerUrls(id, to, await chooseCoordinator(engine, member)),
 	});
 };
-const readdressAfterRestart = async (work, member, { id, to }) => retryRequest(work, member, {
+const updatePeerUrlAfterRestart = async (engine, member, { id, to }) => retryRequest(engine, member, {
 	phase: 'move',
 	what: 'its new address could not be written to the member list',
 	state: `it serves at ${to}, and the next run updates the member list`,
-	ask: async () => work.driver.readdress(id, to, await chooseCoordinator(work, member)),
+	send: async () => engine.driver.updatePeerUrls(id, to, await chooseCoordinator(engine, member)),
 });
-const restoreOldAddress = async (work, member, { id, from, to }) => {
-	const { driver, policy } = work;
+const restoreOldAddress = async (engine, member, { id, from, to }) => {
+	const { driver, policy } = engine;
 	const began = driver.now();
-	const deadline = () => Math.min(began + policy.timeoutMs, cancelDeadline(work, began));
-	await retry(work, async () => driver.readdress(id, from, await chooseCoordinator(work, member)), {
+	const deadline = () => Math.min(began + policy.timeoutMs, cancelDeadline(engine, began));
+	await retry(engine, async () => driver.updatePeerUrls(id, from, await chooseCoordinator(engine, member)), {
 		shouldStop: () => driver.now() + policy.pollMs > deadline(),
 	}).catch((error) => driver.say(`${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
-const checkBeforeRestart = async (work, turn, pending) => {
-	const { driver, policy, task } = work;
+const checkBeforeRestart = async (engine, turn, pending) => {
+	const { driver, policy, task } = engine;
 	const what = `${turn.member} was not restarted`;
-	const latest = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS;
-	const until = Math.min(driver.now() + policy.timeoutMs, latest);
+	const restartBy = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS;
+	const until = Math.min(driver.now() + policy.timeoutMs, restartBy);
 	const wait = { until, closely: [turn.member] };
 	// A member that was down at the start of its turn may serve again. All others must then be healthy.
-	const judge = (view, index) => {
+	const check = (view, index) => {
 		const serves = findMember(view, turn.member)?.status !== undefined;
-		return judgeAllExcept(work, serves ? [turn.member] : [turn.member, ...turn.sick])(view, index);
+		return clusterCheckExcept(engine, serves ? [turn.member] : [turn.member, ...turn.unhealthy])(view, index);
 	};
-	const waited = await waitFor(work, judge, wait);
+	const waited = await waitFor(engine, check, wait);
 	const { verdict, view } = waited;
-	const trouble = { what, started: false };
+	const notRestarted = { what, started: false };
 	if (waited.cancelled)
-		throw await revertAndExplain(work, pending, {
-			...trouble,
-			what: `${(0,abort/* describeAbort */.e$)(work.signal)} and ${what}`,
+		throw await rollBackAndExplain(engine, pending, {
+			...notRestarted,
+			what: `${(0,abort/* describeAbort */.e$)(engine.signal)} and ${what}`,
 		});
 	if (!verdict.ok)
-		throw await revertAndExplain(work, pending, {
-			...trouble,
+		throw await rollBackAndExplain(engine, pending, {
+			...notRestarted,
 			why: describeRefusal(verdict),
 			blames: verdict.member,
 		});
-	const crash = crashStop(work, turn);
+	const crash = findCrashBlocker(engine, turn);
 	if (crash) {
 		const { why, blames, kinds, next, nextRun } = crash;
-		const failure = await revertAndExplain(work, pending, { ...trouble, why, blames });
+		const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blames });
 		throw failure.withFacts({ kinds, next, nextRun });
 	}
 	if (voterNames(task).length > 1 &&
 		view &&
 		findLeader(view)?.name === turn.member &&
-		turn.sick.length === 0) {
-		throw await revertAndExplain(work, pending, { ...trouble, why: 'it has become the leader again' });
+		turn.unhealthy.length === 0) {
+		throw await rollBackAndExplain(engine, pending, {
+			...notRestarted,
+			why: 'it has become the leader again',
+		});
 	}
-	if (driver.now() > latest) {
-		throw await revertAndExplain(work, pending, {
-			...trouble,
+	if (driver.now() > restartBy) {
+		throw await rollBackAndExplain(engine, pending, {
+			...notRestarted,
 			why: 'its host was too slow, so not enough time was left to restart it safely',
 		});
 	}
 };
-const gateAndConfirm = async (work, turn, pending, want) => {
-	const { driver, policy, task } = work;
+const gateAndConfirm = async (engine, turn, pending, required) => {
+	const { driver, policy, task } = engine;
 	const { member } = turn;
-	const judge = steadyMemberCheck(work, want, turn.sick);
-	enterPhase(work, member, 'join');
-	const onPass = (at) => enterPhase(work, member, 'soak', at);
+	const check = steadyMemberCheck(engine, required, turn.unhealthy);
+	enterPhase(engine, member, 'join');
+	const onPass = (at) => enterPhase(engine, member, 'soak', at);
 	const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS);
 	// Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
 	// confirmed first and soaked afterwards.
-	const isLast = task.minorUpgrade && remainingMembers(work).length === 1;
+	const isLast = task.minorUpgrade && remainingMembers(engine).length === 1;
 	const steady = isLast ? {} : { steadyMs: policy.soakMs };
 	const common = { closely: [member], onCancel: 'finish', onPass };
-	const waited = await waitFor(work, judge, { ...common, until, ...steady });
+	const waited = await waitFor(engine, check, { ...common, until, ...steady });
 	if (!waited.verdict.ok)
-		throw await revertAndExplain(work, pending, revertReason(work, member, waited));
-	await requirePeersWithTls(work, turn, pending);
-	// A rollback would undo a repair. Such a member is compared at the end of its turn, like the last one.
-	if (!isLast && !turn.sick.includes(member))
-		await revertIfRegressed(work, pending);
-	const done = (0,roll_history/* rolloutEntry */.kM)(targetVersion(work, member), task.members.find(({ name }) => name === member)?.changes);
-	const send = () => confirmSwap(work, pending, { done, isSoaked: !isLast });
-	await (isLast ? send() : callKeepingCachedView(work, send));
+		throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited));
+	await requirePeersWithTls(engine, turn, pending);
+	// A rollback would undo a repair, so a repaired member is compared after its turn, like the last member.
+	if (!isLast && !turn.unhealthy.includes(member))
+		await rollBackIfRegressed(engine, pending);
+	const journalEntry = (0,roll_history/* rolloutEntry */.kM)(targetVersion(engine, member), task.members.find(({ name }) => name === member)?.changes);
+	const send = () => confirmSwap(engine, pending, { journalEntry, isSoaked: !isLast });
+	await (isLast ? send() : callKeepingCachedView(engine, send));
 	if (!isLast)
-		return noteConfirmed(work, member);
+		return markConfirmedInCache(engine, member);
 	const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs };
-	const soaked = await waitFor(work, judge, { ...common, ...wait });
+	const soaked = await waitFor(engine, check, { ...common, ...wait });
 	if (soaked.cancelled && !soaked.verdict.ok) {
-		work.rolled.push(member);
-		throw cancelledBefore(work, `the soak of ${member} was over`);
+		engine.changed.push(member);
+		throw cancelledBefore(engine, `the soak of ${member} was over`);
 	}
 	if (!soaked.verdict.ok) {
-		const why = await whyUnhealthy(work, member, soaked.verdict.reason, soaked.view);
-		throw rollFailure(work, {
+		const why = await whyUnhealthy(engine, member, soaked.verdict.reason, soaked.view);
+		throw rolloutFailure(engine, {
 			what: `${member} did not stay healthy`,
 			member,
 			inHand: true,
 			why,
 			shown: true,
-			state: `it was not rolled back and stays on ${want.version}: the cluster moves to ${(0,cluster_version/* minorOf */.Hs)(want.version ?? '')} once its last member serves, and rejects the previous version`,
+			state: `it was not rolled back and stays on ${required.version}: the cluster moves to ${(0,cluster_version/* minorOf */.Hs)(required.version ?? '')} once its last member serves, and rejects the previous version`,
 		});
 	}
 };
-const requirePeersWithTls = async (work, turn, pending) => {
-	const { members } = work.task;
+const requirePeersWithTls = async (engine, turn, pending) => {
+	const { members } = engine.task;
 	const { moves } = members.find(({ name }) => name === turn.member) ?? {};
 	if (!moves || !(0,cluster_member/* isPlainUrl */.Aj)(moves.from) || (0,cluster_member/* isPlainUrl */.Aj)(moves.to))
 		return;
-	const others = members.filter(({ name }) => name !== turn.member && !turn.sick.includes(name)).length;
-	const call = () => requireConnectedPeers(work, turn.member, others, pending.armedUntil - RESERVE_MS);
-	await stepOrRevert(work, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true });
+	const others = members.filter(({ name }) => name !== turn.member && !turn.unhealthy.includes(name)).length;
+	const call = () => requireConnectedPeers(engine, turn.member, others, pending.armedUntil - RESERVE_MS);
+	await stepOrRollBack(engine, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true });
 };
-const revertReason = ({ policy, signal }, member, waited) => {
+const rollbackReason = ({ policy, signal }, member, waited) => {
 	const { verdict, cancelled, view } = waited;
 	if (cancelled)
 		return { what: `${(0,abort/* describeAbort */.e$)(signal)} before it was confirmed`, seen: view };
@@ -4121,34 +4193,34 @@ const revertReason = ({ policy, signal }, member, waited) => {
 	const late = !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`;
 	return { what: `${member} did not become healthy after its restart${late}`, why, seen: view };
 };
-const rollEngine = defineEngine((work) => rollAll(work));
-const finishEarlier = defineEngine(async (work) => {
-	await settleUnconfirmedMembers(work, 'replan');
-	return [...work.revertedLeftovers];
+const rollingRestartEngine = defineEngine((engine) => restartAll(engine));
+const resolveUnconfirmedEngine = defineEngine(async (engine) => {
+	await resolveUnconfirmedMembers(engine, 'replan');
+	return [...engine.rolledBackUnconfirmed];
 });
-const rollAll = async (work) => {
-	await settleUnconfirmedMembers(work, 'continue');
-	if (remainingMembers(work).length === 0)
-		return successResult(work);
-	refuseDowntime(work);
-	await oneByOneWithSameData(work, 'before the rolling restart', async (turn) => {
-		if (work.task.minorUpgrade && remainingMembers(work).length === 1)
-			await checkBeforeLastMember(work, turn.sick);
-		await changeMemberWithChecks(work, turn, rollMember);
+const restartAll = async (engine) => {
+	await resolveUnconfirmedMembers(engine, 'continue');
+	if (remainingMembers(engine).length === 0)
+		return successResult(engine);
+	refuseDowntime(engine);
+	await oneByOneWithSameData(engine, 'before the rolling restart', async (turn) => {
+		if (engine.task.minorUpgrade && remainingMembers(engine).length === 1)
+			await checkBeforeLastMember(engine, turn.unhealthy);
+		await changeMemberWithChecks(engine, turn, swapAndRestart);
 	});
-	await verifyAfterRoll(work);
-	return successResult(work);
+	await verifyAfterRestarts(engine);
+	return successResult(engine);
 };
-const checkBeforeLastMember = async (work, sick) => {
-	const [last] = remainingMembers(work);
-	work.driver.say(`restarting ${last} completes the upgrade and cannot be undone: checking all members again first`);
-	await waitForCluster(work, sick, `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`);
-	if (sick.length === 0)
-		await requireSameData(work, `before the last member`);
+const checkBeforeLastMember = async (engine, unhealthy) => {
+	const [last] = remainingMembers(engine);
+	engine.driver.say(`restarting ${last} completes the upgrade and cannot be undone: checking all members again first`);
+	await waitForCluster(engine, unhealthy, `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`);
+	if (unhealthy.length === 0)
+		await requireSameData(engine, `before the last member`);
 };
-const verifyAfterRoll = async (work) => {
-	await waitForCluster(work, [], 'all members were updated, but the cluster is not healthy', false);
-	await requireSameData(work, 'after the rolling restart');
+const verifyAfterRestarts = async (engine) => {
+	await waitForCluster(engine, [], 'all members were updated, but the cluster is not healthy', false);
+	await requireSameData(engine, 'after the rolling restart');
 };
 
 // EXTERNAL MODULE: ./src/etcd/unit/parse-unit.ts
@@ -4207,7 +4279,7 @@ const issueAdoptedPairs = ({ desired, observed, materials, startedAt }, member) 
 	certificatePath: certificate.path,
 	...(await materials.issue(member, request)),
 })));
-const newPairsOf = async (context, { member, site }) => {
+const issueNewPairs = async (context, { member, site }) => {
 	if (site.layout.adopted) {
 		return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]));
 	}
@@ -4215,12 +4287,12 @@ const newPairsOf = async (context, { member, site }) => {
 	return { server: pair, peer: pair };
 };
 const stageAdoptedPairs = async (context, { member, site }) => {
-	const rights = (0,as_member/* toolkitOf */.IR)(site)?.process ?? site.discovery?.process;
-	if (rights === undefined)
+	const runAs = (0,as_member/* toolkitOf */.IR)(site)?.process ?? site.discovery?.process;
+	if (runAs === undefined)
 		throw new Error(`the user of ${member.name} is not known`);
 	const pairs = await issueAdoptedPairs(context, member);
 	const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]));
-	await stagePairsInPlace(site, rights, [...distinct.values()]);
+	await stagePairsInPlace(site, runAs, [...distinct.values()]);
 };
 
 // EXTERNAL MODULE: ./src/etcd/storage/database.ts
@@ -4239,8 +4311,8 @@ var scratch_member = __webpack_require__(2311);
 var host_snapshot = __webpack_require__(1472);
 ;// CONCATENATED MODULE: ./src/apply/snapshot.ts
 /*
- * Snapshots for `backup` and for the stage before a roll. A snapshot counts only once it is verified, and
- * older ones are deleted last. etcd appends a digest to the file, which is checked separately because
+ * Takes snapshots, for `backup` and before a rolling restart. A snapshot is kept only once it is verified,
+ * and older ones are deleted last. etcd appends a digest to the file, which is checked separately because
  * `snapshot status` ignores it (tried with 3.5.16 to 3.6.14).
  */
 
@@ -4257,15 +4329,15 @@ var host_snapshot = __webpack_require__(1472);
 
 
 
-const UNWRITTEN = 1n;
-const judgeSnapshotRevision = async (revision, { before, after, compacted }) => {
+const INITIAL_REVISION = 1n;
+const checkSnapshotRevision = async (revision, { before, after, compacted }) => {
 	const [held, minimum] = [BigInt(revision), BigInt(before)];
 	if (held > BigInt(after)) {
 		return {
 			wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
 		};
 	}
-	if (held >= minimum || minimum <= UNWRITTEN)
+	if (held >= minimum || minimum <= INITIAL_REVISION)
 		return 'right';
 	if (BigInt(await compacted()) >= minimum)
 		return 'unsure';
@@ -4275,8 +4347,8 @@ const judgeSnapshotRevision = async (revision, { before, after, compacted }) => 
 };
 class TestRestoreFailure extends src_failure/* Failure */.HR {
 }
-const DAMAGED = 'snapshot-damaged';
-const DAMAGED_NEXT = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
+const DAMAGED_KIND = 'snapshot-damaged';
+const DAMAGED_ADVICE = 'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot';
 const requireTestRestoreMatches = async (snapshot) => {
 	const { site, access, scratchPair, saved, revision, age, verify, stepMs } = snapshot;
 	const fail = (why, step, kinds) => new TestRestoreFailure({
@@ -4288,12 +4360,12 @@ const requireTestRestoreMatches = async (snapshot) => {
 		state: 'no member was touched',
 	});
 	const hashAt = async (at) => (0,replies/* hashKvAnswer */.qj)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, at)), access.endpoint);
-	// The member is asked before the restore, because it keeps compacting. It cannot hash the revision that it
-	// has compacted to (observe/data.ts), but it can always hash its newest one.
+	// The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
+	// it has compacted to (observe/data.ts), but it can always hash its newest one.
 	const known = age === 'right' ? await hashAt(revision) : undefined;
-	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(observe_ask/* NEWEST */.RX);
+	const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(ask/* NEWEST */.RX);
 	const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision);
-	const [member, at] = isNewest ? [newest, observe_ask/* NEWEST */.RX] : [known, revision];
+	const [member, at] = isNewest ? [newest, ask/* NEWEST */.RX] : [known, revision];
 	if (!member.ok)
 		throw fail(`its member returned no hash of its keys: ${member.reason}`, src_failure/* RETRY */.p6);
 	const { compactRevision } = member.value;
@@ -4303,7 +4375,7 @@ const requireTestRestoreMatches = async (snapshot) => {
 			return fail(`it could not be tested: ${why}`, step ?? otherwise);
 		}
 		return (0,snapshots/* isDamagedSnapshotError */.M2)(why)
-			? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_NEXT }, [DAMAGED])
+			? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
 			: fail(`etcd does not start on it: ${why}`, (0,src_failure/* retryAfter */.P9)('check the disk there (dmesg)'));
 	};
 	const request = { path: saved, pair: await scratchPair(), stepMs, explain };
@@ -4324,10 +4396,10 @@ const requireTestRestoreMatches = async (snapshot) => {
 			next: 'run again, and run health, which compares all members',
 			nextRun: (0,src_failure/* runOf */.ng)('health'),
 		});
-	return at === observe_ask/* NEWEST */.RX ? scratch.revision : revision;
+	return at === ask/* NEWEST */.RX ? scratch.revision : revision;
 };
 const restoreDifference = (member, scratch, at) => {
-	if (at === observe_ask/* NEWEST */.RX && member.revision !== scratch.revision) {
+	if (at === ask/* NEWEST */.RX && member.revision !== scratch.revision) {
 		return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`;
 	}
 	if (member.compactRevision !== scratch.compactRevision) {
@@ -4346,10 +4418,10 @@ const requireSnapshotMatchesMember = async (snapshot, { before, after }) => {
 		throw fail('cannot check the snapshot against the data of its member', answer.reason, src_failure/* RETRY */.p6);
 	};
 	const compacted = async () => {
-		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, observe_ask/* NEWEST */.RX));
+		const result = await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHashKv */.jd)({ ...access, commandTimeoutMs: stepMs }, ask/* NEWEST */.RX));
 		return valueOrThrow((0,replies/* hashKvAnswer */.qj)(result, access.endpoint)).compactRevision;
 	};
-	const age = await judgeSnapshotRevision(revision, {
+	const age = await checkSnapshotRevision(revision, {
 		before,
 		after: valueOrThrow(after).revision,
 		compacted,
@@ -4365,7 +4437,7 @@ const readStatusOn = async (site, access) => (0,replies/* statusAnswer */.p6)(aw
 const MIN_SAVE_RATE = 1_000_000;
 const PACED_FROM_BYTES = 32 * 1024 ** 2;
 const UNTOUCHED = 'no member was touched';
-const mustBeHealthy = async (site, access) => {
+const requireHealthySource = async (site, access) => {
 	const answer = (0,replies/* healthAnswer */.FY)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,api_etcdctl/* endpointHealth */.ck)(access)), access.endpoint);
 	if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error)))
 		return;
@@ -4381,12 +4453,12 @@ const mustBeHealthy = async (site, access) => {
 };
 const ONLY_NOSPACE = /^Active Alarm\(s\): (?:NOSPACE ?){1,9}$/;
 const searchForDamage = (snapshot) => requireTestRestoreMatches({ ...snapshot, age: 'right' }).then((proven) => ({ proven }), (error) => {
-	if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED))
+	if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND))
 		throw error;
 	return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` };
 });
-const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, { dir, verify, deletes, compared, record: asked }, now) => {
-	await mustBeHealthy(site, access);
+const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, { dir, verify, deletes, compared, record: requestedRecord }, now) => {
+	await requireHealthySource(site, access);
 	const saved = await (0,host_snapshot/* prepareSnapshot */.s5)(site, dir, (0,cluster_sizes/* spaceForSnapshot */.QR)(status.dbSize, verify), temporary/* MARKER_DIR */.$);
 	const valueOrThrow = (what, answer) => {
 		if (answer.ok)
@@ -4397,7 +4469,7 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 			why: (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason),
 			state: UNTOUCHED,
 			...((0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
-				? { next: DAMAGED_NEXT, kinds: [DAMAGED] }
+				? { next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] }
 				: ((0,refusal/* explainStderr */.IV)(answer.reason)?.step ?? (0,src_failure/* retryAfter */.P9)('check the disk and the journal there'))),
 		});
 	};
@@ -4410,14 +4482,17 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 		const { revision, hash, totalKeys } = valueOrThrow('the snapshot cannot be read back', (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(site, (0,storage_data/* snapshotStatus */.xL)(status.version, saved)), storage_data/* parseSnapshotStatus */.C7));
 		const { version } = status;
 		const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs };
-		const judged = await requireSnapshotMatchesMember(snapshot, { before: status.revision, after: later });
+		const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
+			before: status.revision,
+			after: later,
+		});
 		const isCompared = compared.kind === 'same';
-		const isRead = judged !== undefined || isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
-		const { proven = judged, unchecked } = isRead ? {} : await searchForDamage(snapshot);
+		const isKnownReadable = restoredRevision !== undefined || isCompared || (0,cluster_version/* compareMinors */.I2)(version, '3.6.0') >= 0;
+		const { proven = restoredRevision, unchecked } = isKnownReadable ? {} : await searchForDamage(snapshot);
 		const name = (0,storage_data/* snapshotName */.aN)(status.clusterId, now, revision);
 		const record = {
 			...checked,
-			...asked,
+			...requestedRecord,
 			release: version,
 			proven: proven !== undefined,
 			compared: isCompared,
@@ -4440,8 +4515,8 @@ const takeSnapshot = async ({ site, cleanupSite, access, scratchPair, status }, 
 		};
 	}
 	catch (error) {
-		const gone = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, saved, temporary/* MARKER_DIR */.$);
-		throw gone && error instanceof src_failure/* Failure */.HR ? error.withState('no partial file was left behind') : error;
+		const isDiscarded = await (0,host_snapshot/* discardSnapshot */.Zy)(cleanupSite, saved, temporary/* MARKER_DIR */.$);
+		throw isDiscarded && error instanceof src_failure/* Failure */.HR ? error.withState('no partial file was left behind') : error;
 	}
 };
 
@@ -4481,56 +4556,56 @@ var current_member = __webpack_require__(68763);
 const save_snapshots_POLL_INTERVAL_MS = 250;
 const MIN_TIMEOUT_MS = 30_000;
 const AFTER_CANCEL_MS = 2500;
-const minorBefore = (statuses) => {
+const previousMinor = (statuses) => {
 	const { major, minor } = (0,cluster_version/* parseVersion */.ot)(statuses[0]?.version ?? '') ?? { major: 3, minor: 6 };
 	return (0,cluster_version/* formatVersion */.qh)({ major, minor: minor - 1, patch: 0 });
 };
 const raftSnapshotFailure = (facts) => new src_failure/* Failure */.HR({ what: 'not every member has saved a raft snapshot', ...facts });
 const runEtcdctlAgainstMember = async ({ site, others }, command) => {
-	const ask = async (through) => (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through, command), () => undefined);
-	let answer = await ask(site);
+	const runFrom = async (from) => (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(from, command), () => undefined);
+	let answer = await runFrom(site);
 	for (const other of others) {
 		if (answer.ok || !answer.reason.includes('unknown command'))
 			break;
-		answer = await ask(other);
+		answer = await runFrom(other);
 	}
 	return answer;
 };
-const readStatuses = (savers) => Promise.all(savers.map(({ site, access }) => readStatusOn(site, access)));
-const enableBriefly = async (saver, before) => {
-	const answer = await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeEnable */.Zr)(saver.access, before));
+const readStatuses = (targets) => Promise.all(targets.map(({ site, access }) => readStatusOn(site, access)));
+const enableBriefly = async (target, before) => {
+	const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeEnable */.Zr)(target.access, before));
 	if (answer.ok)
 		return;
 	throw raftSnapshotFailure({
-		where: saver.name,
+		where: target.name,
 		why: `the temporary downgrade to ${(0,cluster_version/* minorOf */.Hs)(before)} that triggers them could not be enabled: ${answer.reason}`,
 		...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? src_failure/* RETRY */.p6),
 	});
 };
-const waitForClusterVersion = (context, savers, before) => waitForEachMember(context, savers, {
+const waitForClusterVersion = (context, targets, before) => waitForEachMember(context, targets, {
 	what: 'the cluster version has not risen',
 	doing: 'waiting for the cluster version to be updated on',
-	check: async (saver) => {
-		const answer = await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeValidate */.S$)(saver.access, before));
+	check: async (target) => {
+		const answer = await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeValidate */.S$)(target.access, before));
 		return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`;
 	},
 });
-const patienceWithEtcd = ({ desired: { health }, signal }) => ({
+const etcdPollOptions = ({ desired: { health }, signal }) => ({
 	timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
 	everyMs: save_snapshots_POLL_INTERVAL_MS,
 	signal,
 });
-const waitForEachMember = async (context, savers, { what, doing, check }) => {
+const waitForEachMember = async (context, targets, { what, doing, check }) => {
 	const { live, signal } = context;
-	const pollOptions = patienceWithEtcd(context);
+	const pollOptions = etcdPollOptions(context);
 	const reasons = new Map();
-	const isDone = async (saver) => {
+	const isDone = async (target) => {
 		signal.throwIfAborted();
-		return reasons.set(saver, await check(saver)).get(saver) === undefined;
+		return reasons.set(target, await check(target)).get(target) === undefined;
 	};
 	const namesOf = (some) => some.map(({ name }) => name).join(', ');
 	const onWaiting = (waiting) => live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY);
-	const late = await (0,poll/* pollEach */.j)(savers, isDone, { ...pollOptions, onWaiting });
+	const late = await (0,poll/* pollEach */.j)(targets, isDone, { ...pollOptions, onWaiting });
 	live.clear(PROGRESS_KEY);
 	const why = late[0] && reasons.get(late[0]);
 	if (why === undefined)
@@ -4543,14 +4618,14 @@ const waitForEachMember = async (context, savers, { what, doing, check }) => {
 	}).withFacts(what === undefined ? {} : { what });
 };
 const PROGRESS_KEY = 'raft snapshots';
-const cancelDowngrade = async ({ desired: { health }, signal }, savers) => {
-	let turn = 0;
+const cancelDowngrade = async ({ desired: { health }, signal }, targets) => {
+	let attempt = 0;
 	const cancel = async () => {
-		const saver = savers[turn++ % savers.length];
-		await runEtcdctlAgainstMember(saver, (0,api_etcdctl/* downgradeCancel */.wI)(saver.access));
-		const answers = await readStatuses(savers);
+		const target = targets[attempt++ % targets.length];
+		await runEtcdctlAgainstMember(target, (0,api_etcdctl/* downgradeCancel */.wI)(target.access));
+		const answers = await readStatuses(targets);
 		const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []));
-		const isQuorum = statuses.length > savers.length / 2;
+		const isQuorum = statuses.length > targets.length / 2;
 		if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined))
 			return undefined;
 		return answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled';
@@ -4570,43 +4645,43 @@ const cancelDowngrade = async ({ desired: { health }, signal }, savers) => {
 		nextRun: {},
 	});
 };
-const NOTES_AFTER_CANCEL_MS = 1200;
+const MARKERS_AFTER_CANCEL_MS = 1200;
 const ALREADY_ENABLED = /downgrade job in progress/;
 const saveRaftSnapshots = async (items, context) => {
-	const savers = membersToAsk(context, items);
+	const targets = membersToQuery(context, items);
 	const began = performance.now();
-	const statuses = await Promise.all(savers.map(requireStatusBeforeSave));
+	const statuses = await Promise.all(targets.map(requireStatusBeforeSave));
 	const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n);
-	const before = minorBefore(statuses);
+	const before = previousMinor(statuses);
 	// After an upgrade it takes some seconds until the cluster has the new version.
-	await waitForClusterVersion(context, savers, before);
+	await waitForClusterVersion(context, targets, before);
 	let enabling = false;
 	try {
-		await Promise.all(savers.map(({ site }) => (0,files/* writeDowngradeNote */.tV)(site)));
+		await Promise.all(targets.map(({ site }) => (0,files/* writeDowngradeNote */.tV)(site)));
 		enabling = true;
-		await enableBriefly(savers[0], before);
-		await waitForEachMember(context, savers, {
+		await enableBriefly(targets[0], before);
+		await waitForEachMember(context, targets, {
 			doing: 'waiting for the raft snapshot of',
-			check: (saver) => whyNotSaved(saver, committed),
+			check: (target) => whyNotSaved(target, committed),
 		});
 	}
 	catch (error) {
 		const enabledByOthers = error instanceof src_failure/* Failure */.HR && ALREADY_ENABLED.test(error.facts.why ?? '');
 		if (enabling && !enabledByOthers)
-			await cancelDowngrade(context, savers);
+			await cancelDowngrade(context, targets);
 		// The marker file stays on a host that cannot be reached, and the next run removes it.
-		await removeDowngradeNotes(context, savers).catch(() => undefined);
+		await removeDowngradeMarkers(context, targets).catch(() => undefined);
 		throw (0,apply_context/* withState */.Q2)(error, 'no member was restarted, and this run left no downgrade enabled');
 	}
-	await cancelDowngrade(context, savers);
-	await removeDowngradeNotes(context, savers);
-	// New members are rejected until then.
-	await waitForClusterVersion(context, savers, before);
+	await cancelDowngrade(context, targets);
+	await removeDowngradeMarkers(context, targets);
+	// etcd rejects new members until the cluster version has risen.
+	await waitForClusterVersion(context, targets, before);
 	for (const { host } of (0,apply_context/* itemsWithHosts */._n)(context, items))
 		void context.audit(host, 'raft snapshot saved');
 	context.say(`every member has saved a raft snapshot, in ${(0,format/* formatDuration */.a3)(performance.now() - began)}`);
 };
-const membersToAsk = (context, items) => items.map(({ member: name }) => {
+const membersToQuery = (context, items) => items.map(({ member: name }) => {
 	const { clientUrl } = hostOfMemberNamed(context, name).currentMember;
 	return {
 		name,
@@ -4622,19 +4697,19 @@ const withDataInUse = ({ observed }, site) => {
 	const dataDir = current?.holdsData ? current.dataDir : undefined;
 	return dataDir?.startsWith('/') ? { ...site, layout: { ...site.layout, dataDir } } : site;
 };
-const removeDowngradeNotes = async ({ signal }, on) => {
-	const done = Promise.all(on.map(({ site }) => (0,files/* removeDowngradeNote */.OO)(site)));
-	await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(done, NOTES_AFTER_CANCEL_MS) : done);
+const removeDowngradeMarkers = async ({ signal }, hosts) => {
+	const done = Promise.all(hosts.map(({ site }) => (0,files/* removeDowngradeNote */.OO)(site)));
+	await ((0,abort/* mustHurry */.AA)(signal) ? (0,abort/* waitAtMost */._R)(done, MARKERS_AFTER_CANCEL_MS) : done);
 };
-const requireStatusBeforeSave = async (saver) => {
-	const answer = await readStatusOn(saver.site, saver.access);
+const requireStatusBeforeSave = async (target) => {
+	const answer = await readStatusOn(target.site, target.access);
 	if (answer.ok)
 		return answer.value;
 	throw raftSnapshotFailure({
-		where: saver.name,
+		where: target.name,
 		why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
 		...((0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason) ?? (0,src_failure/* retryAfter */.P9)('bring it back')),
-		member: saver.name,
+		member: target.name,
 	});
 };
 const whyNotSaved = async ({ site }, committed) => {
@@ -4669,7 +4744,7 @@ const whyNotSaved = async ({ site }, committed) => {
 
 const lowerStorageVersion = async (items, context) => {
 	const { desired, observed } = context;
-	const members = membersToAsk(context, items);
+	const members = membersToQuery(context, items);
 	const minor = (0,cluster_version/* minorOf */.Hs)(desired.release.version);
 	const isByHand = (0,downgrade/* downgradeTarget */.fJ)(observed.cluster) !== undefined && !(0,cluster_observed/* hasDowngradeMarker */.x)(observed.hosts);
 	const began = performance.now();
@@ -4700,7 +4775,7 @@ const lowerStorageVersion = async (items, context) => {
 			throw (0,apply_context/* withState */.Q2)(error, 'no member was restarted');
 		await cancelDowngrade(context, members);
 		// The marker file stays on a host that cannot be reached, and the next run removes it.
-		await removeDowngradeNotes(context, members).catch(() => undefined);
+		await removeDowngradeMarkers(context, members).catch(() => undefined);
 		throw (0,apply_context/* withState */.Q2)(error, 'no member was restarted, and this run left no downgrade enabled');
 	}
 	for (const { host } of (0,apply_context/* itemsWithHosts */._n)(context, items))
@@ -4719,43 +4794,43 @@ const withDowngradeState = (error, { plan, observed }) => {
 	return error.withFacts({ state: [error.facts.state ?? [], left].flat().join('; ') });
 };
 const finishDowngrade = async (items, context) => {
-	const members = membersToAsk(context, items);
+	const members = membersToQuery(context, items);
 	try {
-		if ((await leaveNoneEnabled(context, members, members.length)) !== 'unknown')
+		if ((await ensureDowngradeEnded(context, members, members.length)) !== 'unknown')
 			context.say('no downgrade is enabled any more');
 	}
 	catch (error) {
 		throw (0,apply_context/* withState */.Q2)(error, `every member runs etcd ${context.desired.release.version}`);
 	}
 };
-const cancelLeftDowngrade = async (_, context) => {
+const cancelLeftoverDowngrade = async (_, context) => {
 	const { statuses = [], members: listed = [] } = context.observed.cluster ?? {};
 	const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member));
-	if ((await leaveNoneEnabled(context, membersToAsk(context, up), listed.length)) === 'cancelled')
+	if ((await ensureDowngradeEnded(context, membersToQuery(context, up), listed.length)) === 'cancelled')
 		context.say('the downgrade that an earlier run had left enabled is cancelled');
 };
-const leaveNoneEnabled = async (context, members, listed) => {
+const ensureDowngradeEnded = async (context, members, memberCount) => {
 	const statuses = (await readStatuses(members)).flatMap((answer) => (answer.ok ? [answer.value] : []));
 	const minors = new Set(statuses.map(({ version }) => (0,cluster_version/* minorOf */.Hs)(version)));
 	// While a member is down or runs another minor, the cluster version stays.
-	const isWhole = statuses.length === listed && minors.size === 1;
+	const isUniform = statuses.length === memberCount && minors.size === 1;
 	const isEnabled = statuses.some(({ downgradeTo }) => downgradeTo !== undefined);
 	if (isEnabled)
 		await cancelDowngrade(context, members);
-	// New members are rejected until then.
-	if (isEnabled && isWhole)
-		await waitForClusterVersion(context, members, minorBefore(statuses));
-	const isHidden = minors.size === 1 && minors.has('3.5');
-	const isOver = isHidden ? await awaitEndByLeader(context, members, isWhole) : minors.size > 0;
-	if (minors.size === 1 && (isOver || isWhole))
-		await removeDowngradeNotes(context, context.hosts);
+	// etcd rejects new members until the cluster version has risen.
+	if (isEnabled && isUniform)
+		await waitForClusterVersion(context, members, previousMinor(statuses));
+	const isOn35 = minors.size === 1 && minors.has('3.5');
+	const isOver = isOn35 ? await awaitEndByLeader(context, members, isUniform) : minors.size > 0;
+	if (minors.size === 1 && (isOver || isUniform))
+		await removeDowngradeMarkers(context, context.hosts);
 	return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown';
 };
-const awaitEndByLeader = async (context, members, isWhole) => {
+const awaitEndByLeader = async (context, members, isUniform) => {
 	const observe = () => Promise.all(members.map(({ site }) => (0,data/* readMemberRows */.eb)(site, 'quick').then(database/* isDowngradeEnabledIn */.er, () => undefined)));
-	const pollOptions = { ...patienceWithEtcd(context), everyMs: 500 };
-	const seen = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isWhole, pollOptions);
-	if (seen.includes(false) || !isWhole)
+	const pollOptions = { ...etcdPollOptions(context), everyMs: 500 };
+	const seen = await (0,poll/* pollUntil */.g)(observe, (all) => all.includes(false) || !isUniform, pollOptions);
+	if (seen.includes(false) || !isUniform)
 		return seen.includes(false);
 	if (!seen.includes(true)) {
 		context.warn("could not check that etcd has ended the downgrade: no member's database could be read");
@@ -4885,7 +4960,7 @@ const preloadDatabase = (site) => site
 const STATUS_TIMEOUT_MS = 3000;
 const memberQueriesAt = ({ name, clientUrl }, site) => ({
 	name,
-	status: async () => observe_ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, observe_ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
+	status: async () => ask/* STATUS */.XQ.read(await (0,etcdctl/* runEtcdctl */.Rk)(site, ask/* STATUS */.XQ.command({ endpoint: clientUrl, commandTimeoutMs: STATUS_TIMEOUT_MS })), clientUrl),
 	hash: async (revision, status) => {
 		if (site.member === name && (0,divergence/* hashPaceFor */.FG)([status]) === 'one by one')
 			await preloadDatabase(site);
@@ -4926,13 +5001,13 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 	const own = await source.status();
 	if (!own.ok)
 		return { compared: unknownComparison(`${source.name}: ${own.reason}`) };
-	const first = await source.hash(observe_ask/* NEWEST */.RX, own.value);
+	const first = await source.hash(ask/* NEWEST */.RX, own.value);
 	if (!first.ok)
 		return { compared: unknownComparison(`${source.name}: ${first.reason}`) };
 	const { revision, compactRevision, hash } = first.value;
 	const { version } = own.value;
 	// At its compact revision a member returns a hash that it has cached, which hides later damage.
-	const at = revision === compactRevision ? observe_ask/* NEWEST */.RX : revision;
+	const at = revision === compactRevision ? ask/* NEWEST */.RX : revision;
 	const hashes = [{ name: source.name, version, hash, compactRevision }];
 	const reasons = [];
 	let mayPass = false;
@@ -4949,7 +5024,7 @@ const compareOnce = async (source, others, voters, pauseMs) => {
 			continue;
 		}
 		const theirs = answer.value;
-		if (theirs.compactRevision !== compactRevision || (at === observe_ask/* NEWEST */.RX && theirs.revision !== revision)) {
+		if (theirs.compactRevision !== compactRevision || (at === ask/* NEWEST */.RX && theirs.revision !== revision)) {
 			reasons.push(`${name} is at another revision or compaction`);
 			mayPass = true;
 		}
@@ -5016,10 +5091,10 @@ var time_live = __webpack_require__(9159);
 const takePlannedSnapshots = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
 		const taken = await takeAndLogSnapshot(context, host, item);
-		context.keep.snapshot(taken);
+		context.record.snapshot(taken);
 		const copy = await downloadSnapshot(context, host, taken);
 		if (copy !== undefined)
-			context.keep.snapshot({ ...taken, copy });
+			context.record.snapshot({ ...taken, copy });
 	}
 };
 const requireSameDataAsOthers = async ({ desired, observed, hosts, plan }, { member: { name }, site: sourceSite }) => {
@@ -5075,8 +5150,8 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 	const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot;
 	const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() };
 	const record = { takenBy: desired.operation, ...(keep && { keep }) };
-	const order = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) };
-	const taken = await takeSnapshot(source, order, startedAt);
+	const request = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) };
+	const taken = await takeSnapshot(source, request, startedAt);
 	live.clear(snapshot_PROGRESS_KEY);
 	// The last line of a backup has the path and the revision.
 	if (desired.operation === 'backup')
@@ -5085,12 +5160,12 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 		context.notice(`snapshot of ${taken.member}: ${taken.path}, revision ${taken.revision}, ${taken.size} bytes`);
 	if (taken.comparedWith.length > 0)
 		say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`);
-	// A cluster of one member can never do better, so it is not warned each time. The run's last line says it.
-	const tell = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
+	// A single member has nothing to be compared with, so it gets no warning. The run's last line reports this.
+	const report = context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
 		? context.warn
 		: context.debug;
 	for (const clause of taken.unchecked)
-		tell(`snapshot of ${taken.member}: ${clause}`);
+		report(`snapshot of ${taken.member}: ${clause}`);
 	if (taken.proven !== undefined) {
 		say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`);
 	}
@@ -5102,12 +5177,12 @@ const takeAndLogSnapshot = async (context, host, { deletes = [], keeps }) => {
 	return { ...taken, unchecked: [...taken.unchecked, ...lacking.map(message/* renderMessage */.e4)] };
 };
 const snapshot_PROGRESS_KEY = 'snapshot';
-const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, seal }, { site }, { path, sha256, size }) => {
+const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live, encrypt }, { site }, { path, sha256, size }) => {
 	if (policy.download === '')
 		return undefined;
 	await (0,external_node_fs_promises_.mkdir)(policy.download, { recursive: true });
-	const sealed = policy.encryptTo.length > 0;
-	const to = (0,external_node_path_.join)(policy.download, `${(0,external_node_path_.basename)(path)}${sealed ? '.age' : ''}`);
+	const isEncrypted = policy.encryptTo.length > 0;
+	const to = (0,external_node_path_.join)(policy.download, `${(0,external_node_path_.basename)(path)}${isEncrypted ? '.age' : ''}`);
 	const line = (0,time_live/* makeDownloadLogger */.Dk)((0,external_node_path_.basename)(to), say);
 	const onProgress = (bytes) => {
 		live.set(`copying ${(0,external_node_path_.basename)(to)}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`, snapshot_PROGRESS_KEY);
@@ -5120,14 +5195,16 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 		size,
 		onProgress,
 		warn,
-		seal: sealed ? seal : undefined,
+		seal: isEncrypted ? encrypt : undefined,
 	});
 	live.clear(snapshot_PROGRESS_KEY);
-	say(`copied to ${copy}${sealed ? ', encrypted' : ''}`);
+	say(`copied to ${copy}${isEncrypted ? ', encrypted' : ''}`);
 	return copy;
 };
 
 ;// CONCATENATED MODULE: ./src/apply/stages/change.ts
+// The stages that change a running cluster: certificate renewal, host corrections, and the rolling restart
+// (`stageRestarts` uploads the new files, and `applyRollingRestart` swaps them in).
 
 
 
@@ -5154,15 +5231,15 @@ const downloadSnapshot = async ({ desired: { snapshot: policy }, say, warn, live
 
 
 const PATH = '/version';
-const newCertificateCheck = (proof) => async (name, { beside, serves }) => {
-	const { sites, pairsOf } = proof;
-	const member = memberNamed(proof, name);
+const newCertificateCheck = (options) => async (name, { peers, serves }) => {
+	const { sites, pairsOf } = options;
+	const member = memberNamed(options, name);
 	const pairs = await pairsOf(name);
 	const site = sites.find((candidate) => candidate.member === name);
 	if (!pairs || !site)
 		throw new Error(`${name} has no new certificate, or no session`);
 	const at = (peer) => ({ address: (0,cluster_addresses/* peerAddressOf */.uN)(peer), port: (0,cluster_member/* portOf */.HM)(peer.peerUrl), path: PATH });
-	// On the way to TLS, a member has its certificate before its peer port serves it.
+	// While TLS is being enabled, a member has its certificate before its peer port serves it.
 	const hasTls = ({ peerUrl }) => !(0,cluster_member/* isPlainUrl */.Aj)(peerUrl);
 	try {
 		const ports = [
@@ -5181,20 +5258,20 @@ const newCertificateCheck = (proof) => async (name, { beside, serves }) => {
 		if (!pairs.peer || !hasTls(member))
 			return;
 		const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() };
-		await expectHttpOk(site, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`);
-		for (const other of beside) {
+		await expectHttpOk(site, at(member), { ...own, ca: options.caOf(name) }, `${name} itself`);
+		for (const other of peers) {
 			const from = sites.find((candidate) => candidate.member === other);
 			const given = (await pairsOf(other))?.peer;
 			if (!from)
 				continue;
-			const ca = proof.caOf(other);
+			const ca = options.caOf(other);
 			if (given) {
 				const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca };
 				await expectHttpOk(from, at(member), theirs, `${other} as its peer`);
 			}
 			else
 				await explainConnectionError((0,tls/* verifyServer */.Vz)(from, at(member), ca), `${other}, which must trust it,`);
-			const peer = memberNamed(proof, other);
+			const peer = memberNamed(options, other);
 			if (hasTls(peer))
 				await expectHttpOk(site, at(peer), own, `it as a peer of ${other}`);
 		}
@@ -5202,7 +5279,7 @@ const newCertificateCheck = (proof) => async (name, { beside, serves }) => {
 	catch (error) {
 		if (!(error instanceof port/* OpenFailure */.B) || error.kind !== 'prohibited')
 			throw error;
-		proof.say(`${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`);
+		options.say(`${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`);
 	}
 };
 const memberNamed = ({ desired }, name) => {
@@ -5218,16 +5295,16 @@ const expectHttpOk = async (from, at, as, who) => {
 		throw connectionFailure(who, `GET ${at.path} at port ${at.port} answers ${status}`);
 };
 const connectionFailure = (who, why, cause) => new src_failure/* Failure */.HR({ what: `a new connection for ${who} failed`, why, cause });
-const explainConnectionError = (made, who) => made.catch((error) => {
+const explainConnectionError = (connecting, who) => connecting.catch((error) => {
 	throw error instanceof port/* OpenFailure */.B && error.kind === 'prohibited'
 		? error
 		: connectionFailure(who, (0,src_failure/* errorClause */.Y7)(error), error);
 });
-const renewCertificatesBeforeRoll = (items, context) => renewPairs(items, context, []);
-const renewCertificatesAfterRoll = (items, context) => renewPairs(items, context, (0,stage/* membersIn */.Jp)(context.plan.stages, 'roll'));
-const renewPairs = async (items, context, rolled) => {
+const renewCertificatesBeforeRestarts = (items, context) => renewPairs(items, context, []);
+const renewCertificatesAfterRestarts = (items, context) => renewPairs(items, context, (0,stage/* membersIn */.Jp)(context.plan.stages, 'roll'));
+const renewPairs = async (items, context, restarted) => {
 	const { desired, materials, cleanupSites, say } = context;
-	const caOf = caInForce(context, rolled);
+	const caOf = peerCaLookup(context, restarted);
 	const renewing = (0,apply_context/* hostsOfItems */.hP)(context, items);
 	const stageOne = async (host) => {
 		if (host.site.layout.adopted)
@@ -5237,22 +5314,22 @@ const renewPairs = async (items, context, rolled) => {
 		await (0,roll/* stageNext */.cT)(host.site, { pair });
 	};
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(renewing.map((host) => (0,apply_context/* logDuration */.NQ)(context, host, 'new certificate staged', () => stageOne(host))));
-	const prove = newCertificateCheck({
+	const verify = newCertificateCheck({
 		desired,
 		sites: cleanupSites,
 		caOf,
 		say,
 		pairsOf: (name) => {
 			const host = renewing.find(({ member }) => member.name === name);
-			return host && newPairsOf(context, host);
+			return host && issueNewPairs(context, host);
 		},
 	});
-	await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES);
+	await context.runEngine(renewalTask(context, items), createRenewalEngine(verify), RENEW_RULES);
 };
-const caInForce = ({ desired: { certificates }, observed: { hosts }, }, rolled) => (name) => {
+const peerCaLookup = ({ desired: { certificates }, observed: { hosts }, }, restarted) => (name) => {
 	const host = hosts.find(({ member }) => member === name);
 	return (host?.adopted?.peerCaPem ||
-		((rolled.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem));
+		((restarted.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem));
 };
 const correctHosts = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
@@ -5287,14 +5364,14 @@ const pruneOldReleases = async (items, { cleanupSites, say, signal }) => {
 		if (line !== undefined)
 			say(line);
 };
-const revertLeftovers = async (_, context) => context.keep.putBack(await context.runEngine(leftoversTask(context), finishEarlier));
-const rollMembers = async (_, context) => {
+const resolveUnconfirmedChanges = async (_, context) => context.record.rolledBack(await context.runEngine(unconfirmedChangesTask(context), resolveUnconfirmedEngine));
+const applyRollingRestart = async (_, context) => {
 	const result = await context
-		.runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
+		.runEngine(rollingRestartTask(context), withDependentUnitChecks(context, rollingRestartEngine))
 		.catch((error) => {
 		throw withDowngradeState(error, context);
 	});
-	context.keep.rolled(result);
+	context.record.rollout(result);
 	if ((0,staged_settings/* endsStagedSettings */.u0)(context.plan, context.observed))
 		await Promise.all(context.hosts.map((host) => context.audit(host, roll_history/* SETTINGS_ENDED_ENTRY */.kX)));
 	if (result.rolled.length === 0)
@@ -5310,9 +5387,9 @@ const stageMember = async ({ parts }, context, host) => {
 	const release = parts.includes('release') ? await sendRelease(context, host) : undefined;
 	const caChanges = parts.includes('ca');
 	const work = [stageFiles(context, host, parts, release)];
-	// The files need not wait for this verdict: a failure removes everything that was staged.
+	// Staging need not wait for this test: a failure removes everything that was staged.
 	if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
-		work.push(requireEtcdAcceptsKeptPair(context, host, { release, caChanges }));
+		work.push(requireEtcdAcceptsCurrentPair(context, host, { release, caChanges }));
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(work);
 };
 const stageFiles = async (context, host, parts, release) => {
@@ -5787,17 +5864,17 @@ const writeKeys = async (items, context) => {
 	const prefixes = new Set(items.map(({ prefix }) => prefix));
 	const planned = surveys.filter(({ prefix }) => prefixes.has(prefix));
 	const total = planned.reduce((sum, { writes }) => sum + writes.size, 0);
-	const fates = {
+	const results = {
 		written: keys_keys/* NO_KEYS */.vu,
 		changed: keys_keys/* NO_KEYS */.vu,
 		expired: keys_keys/* NO_KEYS */.vu,
 		tooLarge: keys_keys/* NO_KEYS */.vu,
 	};
-	const progress = () => `${fates.written.count} of ${(0,src_text/* count */.U9)(total, 'key')} restored`;
+	const progress = () => `${results.written.count} of ${(0,src_text/* count */.U9)(total, 'key')} restored`;
 	const record = (outcome, puts) => {
 		for (const { key } of puts)
-			fates[outcome] = (0,keys_keys/* sampleWithKey */.gY)(fates[outcome], key);
-		onWritten(fates.written.count);
+			results[outcome] = (0,keys_keys/* sampleWithKey */.gY)(results[outcome], key);
+		onWritten(results.written.count);
 		context.live.set(progress());
 	};
 	try {
@@ -5809,7 +5886,7 @@ const writeKeys = async (items, context) => {
 	}
 	context.say(progress());
 	await context.audit((0,apply_context/* hostsOfItems */.hP)(context, items)[0], progress());
-	const { changed, expired, tooLarge } = fates;
+	const { changed, expired, tooLarge } = results;
 	if (changed.count > 0)
 		context.warn(`keys that were changed during this run are left as they are: ${(0,keys_keys/* listSample */.no)(changed)}`);
 	if (expired.count > 0)
@@ -6033,13 +6110,13 @@ var observe_links = __webpack_require__(43405);
 
 const observeOverSsh = async (hosts, closely) => {
 	const { members } = hosts;
-	const asked = members.map((member) => startAsking(hosts, member));
-	const asking = Promise.all(members.map((member, index) => {
-		const close = closely?.includes(member.name) ?? true;
-		return observeMember(hosts, member, asked[index], close);
+	const pending = members.map((member) => startQueries(hosts, member));
+	const observing = Promise.all(members.map((member, index) => {
+		const queriesHost = closely?.includes(member.name) ?? true;
+		return observeMember(hosts, member, pending[index], queriesHost);
 	}));
-	const readiness = asked.map(({ ready }) => ready);
-	const [seen, list] = await Promise.all([asking, readMemberList(hosts, readiness)]);
+	const readiness = pending.map(({ ready }) => ready);
+	const [seen, list] = await Promise.all([observing, readMemberList(hosts, readiness)]);
 	if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
 		throw new src_failure/* Failure */.HR({
 			what: 'no host reports the state of its member',
@@ -6057,8 +6134,8 @@ const observeOverSsh = async (hosts, closely) => {
 		const { peers } = reports[index];
 		return { ...view, ...(peers && { peers }) };
 	});
-	const shown = views.map((view) => hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
-	return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion };
+	const completed = views.map((view) => hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members));
+	return { members: completed, listed: list?.members, alarms: reportedAlarms(completed), clusterVersion };
 };
 const inferFromPeers = (view, views, listed = []) => {
 	const id = listed.find((row) => [row.name, row.id].includes(view.name))?.id;
@@ -6078,17 +6155,17 @@ const highestVersion = (versions) => {
 	const last = known.sort(cluster_version/* compareVersions */.Zy).at(-1);
 	return last && (0,cluster_version/* formatVersion */.qh)(last);
 };
-const startAsking = (hosts, member) => {
+const startQueries = (hosts, member) => {
 	const status = readStatus(hosts, member);
 	return { status, ready: checkReady(hosts, member, status) };
 };
-const observeMember = async (hosts, member, asked, close) => {
+const observeMember = async (hosts, member, pending, queriesHost) => {
 	const began = performance.now();
-	const seen = await observeMemberOnce(hosts, member, asked, close);
+	const seen = await observeMemberOnce(hosts, member, pending, queriesHost);
 	const { status, activeState, ready } = seen.view;
 	const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner));
-	return isOutdated && performance.now() - began < ask_member_SLOW_MS
-		? observeMemberOnce(hosts, member, startAsking(hosts, member), close)
+	return isOutdated && performance.now() - began < query_member_SLOW_MS
+		? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
 		: seen;
 };
 const SERVING_STATE = { activeState: 'active', subState: 'running', restarts: 0, mainPid: 0 };
@@ -6098,14 +6175,14 @@ const assumeOrReadServiceState = async (hosts, member, { ready, status }) => {
 	const isServing = hosts.siteOf(member.name) ? (0,abort/* undefinedIfLate */.Sq)(serving, QUICK_MS) : serving;
 	return (await isServing) === true ? { ok: true, value: SERVING } : readServiceState(hosts, member);
 };
-const observeMemberOnce = async (hosts, member, asked, close) => {
+const observeMemberOnce = async (hosts, member, pending, queriesHost) => {
 	const [state, isUp, status, reported] = await Promise.all([
 		// Without a session to the host, an observation can only determine whether the member serves.
-		close && hosts.siteOf(member.name)
+		queriesHost && hosts.siteOf(member.name)
 			? readServiceState(hosts, member)
-			: assumeOrReadServiceState(hosts, member, asked),
-		asked.ready,
-		asked.status,
+			: assumeOrReadServiceState(hosts, member, pending),
+		pending.ready,
+		pending.status,
 		readMetrics(hosts, member),
 	]);
 	const service = state.ok ? state.value : undefined;
@@ -6130,6 +6207,8 @@ const observeMemberOnce = async (hosts, member, asked, close) => {
 };
 
 ;// CONCATENATED MODULE: ./src/apply/ssh-driver.ts
+// The engine's `ClusterDriver` for real hosts. `sshDriver`, at the end, maps each call to a host script or to
+// etcdctl.
 
 
 
@@ -6192,57 +6271,57 @@ const moveLeadership = async (site, from, to, requestMs) => {
 	if (!status.ok || status.value.leader !== to.id)
 		throw failure(moved.reason);
 };
-const memberListEditor = (through) => ({
+const memberListEditor = (coordinator) => ({
 	add: async ({ name, peerUrl }) => {
 		const row = (rows) => rows.find((listed) => (0,cluster_member/* hasPeerUrl */.Wc)(listed, peerUrl));
-		const rows = await changeMemberList(through, (0,api_etcdctl/* memberAdd */.sy)(accessTo(through), name, peerUrl), (all) => row(all) !== undefined);
+		const rows = await changeMemberList(coordinator, (0,api_etcdctl/* memberAdd */.sy)(accessTo(coordinator), name, peerUrl), (all) => row(all) !== undefined);
 		return row(rows).id;
 	},
 	promote: async (id) => {
-		await changeMemberList(through, (0,api_etcdctl/* memberPromote */.r7)(accessTo(through), id), (rows) => rows.some((row) => row.id === id && !row.isLearner));
+		await changeMemberList(coordinator, (0,api_etcdctl/* memberPromote */.r7)(accessTo(coordinator), id), (rows) => rows.some((row) => row.id === id && !row.isLearner));
 	},
 	readdress: async (id, peerUrls) => {
-		await changeMemberList(through, (0,api_etcdctl/* memberUpdate */.My)(accessTo(through), id, peerUrls), (rows) => rows.some((row) => row.id === id && peerUrls.split(',').every((url) => (0,cluster_member/* hasPeerUrl */.Wc)(row, url))));
+		await changeMemberList(coordinator, (0,api_etcdctl/* memberUpdate */.My)(accessTo(coordinator), id, peerUrls), (rows) => rows.some((row) => row.id === id && peerUrls.split(',').every((url) => (0,cluster_member/* hasPeerUrl */.Wc)(row, url))));
 	},
 	rewrite: async ({ id, peerUrls }) => {
-		await changeMemberList(through, (0,api_etcdctl/* memberUpdate */.My)(accessTo(through), id, peerUrls.join(',')), (rows) => rows.some((row) => row.id === id));
+		await changeMemberList(coordinator, (0,api_etcdctl/* memberUpdate */.My)(accessTo(coordinator), id, peerUrls.join(',')), (rows) => rows.some((row) => row.id === id));
 	},
 	remove: async (id) => {
-		await changeMemberList(through, (0,api_etcdctl/* memberRemove */.bc)(accessTo(through), id), (rows) => !rows.some((row) => row.id === id));
+		await changeMemberList(coordinator, (0,api_etcdctl/* memberRemove */.bc)(accessTo(coordinator), id), (rows) => !rows.some((row) => row.id === id));
 	},
 });
 const accessTo = ({ member, requestMs }) => ({
 	endpoint: member.clientUrl,
 	commandTimeoutMs: (0,api_etcdctl/* consensusTimeoutMs */.JJ)(requestMs),
 });
-const changeMemberList = async (through, command, isDone) => {
+const changeMemberList = async (coordinator, command, isDone) => {
 	const list = async () => {
-		const listed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through.site, (0,api_etcdctl/* memberList */.JD)(accessTo(through))), replies/* parseMemberList */.Gv);
+		const listed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(coordinator.site, (0,api_etcdctl/* memberList */.JD)(accessTo(coordinator))), replies/* parseMemberList */.Gv);
 		if (!listed.ok)
-			throw memberListChangeFailure(through, listed.reason);
+			throw memberListChangeFailure(coordinator, listed.reason);
 		return listed.value.members;
 	};
-	const changed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(through.site, command), () => undefined);
-	if (!changed.ok && NOT_YET.test(changed.reason))
-		throw memberListChangeFailure(through, changed.reason);
-	// The gateway's list is the member's own. That has the change only if the member has confirmed it.
-	const own = changed.ok ? await through.gateway?.members(GATEWAY_MS) : undefined;
+	const changed = (0,replies/* toAnswer */.Gl)(await (0,etcdctl/* runEtcdctl */.Rk)(coordinator.site, command), () => undefined);
+	if (!changed.ok && TEMPORARY_REJECTION.test(changed.reason))
+		throw memberListChangeFailure(coordinator, changed.reason);
+	// The gateway returns the member's local list, which has the change only if the command succeeded.
+	const own = changed.ok ? await coordinator.gateway?.members(GATEWAY_MS) : undefined;
 	if (own?.ok && isDone(own.value.members))
 		return own.value.members;
 	const rows = await list();
 	if (!isDone(rows))
-		throw memberListChangeFailure(through, changed.ok ? 'the member list did not change' : changed.reason);
+		throw memberListChangeFailure(coordinator, changed.ok ? 'the member list did not change' : changed.reason);
 	return rows;
 };
 const GATEWAY_MS = 2000;
-const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/;
+const TEMPORARY_REJECTION = /unhealthy cluster|not enough started members|in sync with leader/;
 const memberListChangeFailure = ({ member }, why) => new src_failure/* Failure */.HR({
 	what: 'cannot change the member list',
 	where: member.name,
 	why,
 	...((0,status_answers/* stepOnAuthenticationError */.e2)(why) ?? (0,src_failure/* retryAfter */.P9)('check the health of the members')),
 });
-const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, lastWords, say, }) => {
+const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayOf = () => undefined, loopbackOf = () => undefined, run, hook, turns, writeGap, readExitReason, say, }) => {
 	const byName = new Map(sites.map((site) => [site.member, site]));
 	const siteOf = (name) => {
 		const site = byName.get(name);
@@ -6255,10 +6334,10 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 		oldAddresses.delete(name);
 		loopbackOf(name)?.renew();
 	};
-	const onReverted = (name) => {
-		const place = places.find((member) => member.name === name);
-		if (place)
-			oldAddresses.set(name, place);
+	const onRolledBack = (name) => {
+		const atOldAddress = places.find((member) => member.name === name);
+		if (atOldAddress)
+			oldAddresses.set(name, atOldAddress);
 		loopbackOf(name)?.renew();
 	};
 	const currentMembers = () => members.map((member) => oldAddresses.get(member.name) ?? member);
@@ -6268,8 +6347,8 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 			throw new Error(`there is no member ${name}`);
 		return member;
 	};
-	// A member without a session is asked from another host.
-	const through = (name) => memberListEditor({
+	// A member without a session is queried from another host.
+	const editorVia = (name) => memberListEditor({
 		requestMs,
 		site: byName.get(name) ?? sites[0],
 		member: memberOf(name),
@@ -6284,54 +6363,54 @@ const sshDriver = ({ members, gone = [], places = [], sites, requestMs, gatewayO
 	};
 	const queriesOf = (name) => memberQueriesAt(memberOf(name), siteOf(name));
 	const dataQueries = {
-		statuses: (asked) => Promise.all(asked.map(({ name }) => queriesOf(name).status())),
-		hashes: (asked, revision) => Promise.all(asked.map(({ name, status }) => queriesOf(name).hash(revision, status))),
+		statuses: (queried) => Promise.all(queried.map(({ name }) => queriesOf(name).status())),
+		hashes: (queried, revision) => Promise.all(queried.map(({ name, status }) => queriesOf(name).hash(revision, status))),
 	};
 	return {
 		now: () => performance.now(),
 		sleep: (ms, wake) => (0,promises_.setTimeout)(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
 		observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
-		hashKv: (revision, pace, asked) => (0,observe_data/* compareHashes */.i0)(asked, dataQueries, { revision, pace }),
+		hashKv: (revision, pace, queried) => (0,observe_data/* compareHashes */.i0)(queried, dataQueries, { revision, pace }),
 		moveLeader: (from, to) => moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
 		arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
 		swap: (name) => (0,roll/* swapStaged */.Ev)(siteOf(name)),
-		restart: (name) => (0,service/* restartService */.PE)(siteOf(name)).finally(() => onRestarted(name)),
+		restart: (name) => (0,host_service/* restartService */.PE)(siteOf(name)).finally(() => onRestarted(name)),
 		noteRestart: onRestarted,
-		disarm: async (name, done, turn) => {
+		disarm: async (name, journalEntry, turn) => {
 			const site = siteOf(name);
-			const line = done === undefined ? '' : (0,service/* auditLine */.kk)(site, auditEntry(done));
+			const line = journalEntry === undefined ? '' : (0,host_service/* auditLine */.kk)(site, auditEntry(journalEntry));
 			const outcome = await disarmRevert(site, line, roll/* ROOTS */.GH, turn);
 			if (outcome === 'reverted')
-				onReverted(name);
+				onRolledBack(name);
 			return outcome;
 		},
-		revert: async (name) => {
-			await revertNow(siteOf(name)).finally(() => onReverted(name));
+		rollBack: async (name) => {
+			await revertNow(siteOf(name)).finally(() => onRolledBack(name));
 		},
-		leftChange: (name) => (0,roll/* readUnconfirmedChange */.vW)(siteOf(name)),
+		inspectUnconfirmed: (name) => (0,roll/* readUnconfirmedChange */.vW)(siteOf(name)),
 		requireRoomToDefragment: (name) => requireRoomOn(siteOf(name), memberOf(name)),
 		defragment: async (name, timeoutMs, wake) => {
 			const warning = await defragmentOn(siteOf(name), memberOf(name), { timeoutMs, wake });
 			if (warning !== undefined)
 				say(warning);
 		},
-		addLearner: (name, by) => through(by).add(memberOf(name)),
-		found: (name) => (0,service/* enableAndStart */.xq)(siteOf(name)),
-		promote: (_, id, by) => through(by).promote(id),
-		readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
+		addLearner: (name, coordinator) => editorVia(coordinator).add(memberOf(name)),
+		startNewMember: (name) => (0,host_service/* enableAndStart */.xq)(siteOf(name)),
+		promote: (_, id, coordinator) => editorVia(coordinator).promote(id),
+		updatePeerUrls: (id, peerUrl, coordinator) => editorVia(coordinator).readdress(id, peerUrl),
 		connectedPeers: (name) => (0,connections/* countLastingSources */.k)(siteOf(name), (0,cluster_member/* portOf */.HM)(memberOf(name).peerUrl)),
-		remove: (id, by) => through(by).remove(id),
-		oldMembers: async (name, version, listed) => {
+		remove: (id, coordinator) => editorVia(coordinator).remove(id),
+		compareMembership: async (name, version, listed) => {
 			const seen = await (0,observe_raft_members/* askRaftMembers */.ov)(siteOf(name), version);
 			const found = (0,raft_members/* findRaftMismatch */.bb)(name, seen, listed);
 			return found?.works === 'no' ? found.says : undefined;
 		},
 		hasCrashed: async (name, version) => (await (0,start_history/* readMemberHistory */.D3)(siteOf(name), version)).hasCrashedSinceRestart,
 		health: sshHealthHosts(sites, memberOf),
-		lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
+		readExitReason: (name) => readExitReason?.(siteOf(name)) ?? Promise.resolve(exit_reason/* NO_EXIT_REASON */.yc),
 		turns,
 		hook: (when, name) => hook(when, memberOf(name)),
-		audit: (name, what) => (0,service/* writeAuditEntry */.v3)(siteOf(name), auditEntry(what)),
+		audit: (name, what) => (0,host_service/* writeAuditEntry */.v3)(siteOf(name), auditEntry(what)),
 		writeGap,
 		say,
 	};
@@ -6351,12 +6430,12 @@ const completeStoredMemberLists = async (items, context) => {
 	const { desired, observed, signal, say } = context;
 	const listed = observed.cluster?.members ?? [];
 	const incomplete = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	const [through] = incomplete;
-	if (through === undefined)
+	const [coordinator] = incomplete;
+	if (coordinator === undefined)
 		return;
 	const membership = memberListEditor({
 		requestMs: (0,api_etcdctl/* requestTimeoutMs */.Hl)(desired, observed.hosts),
-		...through,
+		...coordinator,
 	});
 	for (const member of listed)
 		await membership.rewrite(member);
@@ -6428,7 +6507,7 @@ const installLikeModelMember = async (context, host, setup, copy) => {
 		...copy.files,
 	];
 	await (0,entries/* putEntries */.a$)(host.site, [
-		...programCopyEntries(setup, copy),
+		...binaryCopyEntries(setup, copy),
 		...files.map((file) => ({ ...file, kind: 'file' })),
 	]);
 };
@@ -6445,7 +6524,7 @@ const writeFirstStartFiles = ({ site }, { layout }, { dropIn, settings }) => {
 		{ path: paths.dropIn, mode: '644', owner: 'root', group: 'root', content: dropIn },
 	]);
 };
-const programCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
+const binaryCopyEntries = ({ layout }, { program }) => ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
 	kind: 'program',
 	path: tool === 'etcd' ? program : `${(0,cluster_paths/* parentOf */.gN)(program)}/${tool}`,
 	source: `${layout.binDir}/${tool}`,
@@ -6504,13 +6583,13 @@ const copyEnvironmentFiles = async (context, { model, environmentFiles, flags, e
 const removeFaultyMembers = async (items, context) => {
 	const staying = membersBeforeJoin(context);
 	const statuses = context.observed.cluster?.statuses ?? [];
-	const answers = ({ name }) => statuses.some(({ member }) => member === name);
+	const responds = ({ name }) => statuses.some(({ member }) => member === name);
 	const leaving = leavingMembers(context, items);
 	await removeFromMemberList(items, context, {
 		staying,
-		bystanders: {
-			asked: [...staying, ...leaving.filter(answers)],
-			gone: leaving.filter((each) => !answers(each)),
+		watched: {
+			checked: [...staying, ...leaving.filter(responds)],
+			gone: leaving.filter((each) => !responds(each)),
 		},
 	});
 };
@@ -6518,22 +6597,22 @@ const removeRunningMembers = async (items, context) => {
 	const { members } = context.desired;
 	await removeFromMemberList(items, context, {
 		staying: members,
-		bystanders: { asked: [...members, ...leavingMembers(context, items)] },
+		watched: { checked: [...members, ...leavingMembers(context, items)] },
 	});
 };
-const removeFromMemberList = async (items, context, { staying, bystanders }) => {
+const removeFromMemberList = async (items, context, { staying, watched }) => {
 	const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index].id }));
-	await context.runEngine(memberTask(context, 'remove', { staying, moving }), removeEngine, MEMBER_RULES, bystanders);
+	await context.runEngine(memberTask(context, 'remove', { staying, moving }), removeEngine, MEMBER_RULES, watched);
 };
 const joinMembers = async (items, context) => {
 	const { runEngine } = context;
 	const joining = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	context.keep.joining(items.map(({ member }) => member));
+	context.record.joining(items.map(({ member }) => member));
 	if (context.desired.stopAfter !== undefined)
 		await Promise.all(joining.map((host) => context.audit(host, roll_history/* JOINS_ROLLOUT_ENTRY */.BH)));
 	const staying = membersBeforeJoin(context);
 	const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }));
-	const settle = async (name) => {
+	const afterPromotion = async (name) => {
 		const { site, unit } = joining.find(({ member }) => member.name === name);
 		// From now on the unit does not start the member without its WAL.
 		if (!unit().setup)
@@ -6545,8 +6624,8 @@ const joinMembers = async (items, context) => {
 		if (setup?.firstStart)
 			await (0,entries/* removeJoinDropIn */.Dm)(site, (0,facts_paths/* firstStartPaths */.R)(setup.layout));
 	};
-	await runEngine(memberTask(context, 'join', { staying, moving }), createJoinEngine(settle, beforePromotion), MEMBER_RULES, {
-		asked: [...staying, ...joining.map(({ member }) => member)],
+	await runEngine(memberTask(context, 'join', { staying, moving }), createJoinEngine(afterPromotion, beforePromotion), MEMBER_RULES, {
+		checked: [...staying, ...joining.map(({ member }) => member)],
 	});
 };
 const retireRemovedMembers = async (items, context) => {
@@ -6560,7 +6639,7 @@ const retireRemovedMembers = async (items, context) => {
 const retireMemberOnHost = async (context, host, id) => {
 	const { desired, observed, startedAt, say } = context;
 	const seen = (0,state_hosts/* hostOf */.w4)(observed, host.member);
-	// A member that leaves is not moved with the others.
+	// A leaving member stays in its old layout when the others move to a new one.
 	const layout = !seen.adopted && (0,current_member/* holdsDataOfUnit */.g8)(seen) ? (0,evidence/* layoutInUnit */.CR)(desired, seen) : host.site.layout;
 	const paths = await (0,data/* retireRemovedMember */.aM)({ ...host.site, layout }, { id, at: startedAt });
 	for (const path of paths)
@@ -6580,12 +6659,12 @@ const leavingMembers = ({ desired, observed }, items) => items.map(({ member, id
 		throw new Error(`${member} (${id}) is in no member list`);
 	return ((0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).find(({ peerUrl }) => (0,cluster_member/* hasPeerUrl */.Wc)(row, peerUrl)) ?? (0,moved_members/* memberOfRow */.I6)(row));
 });
-const disbandOtherMembers = async (items, context) => {
+const retireOtherMembers = async (items, context) => {
 	const { startedAt, say, signal } = context;
-	const disbanding = (0,apply_context/* itemsWithHosts */._n)(context, items);
+	const retiring = (0,apply_context/* itemsWithHosts */._n)(context, items);
 	const state = 'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory';
-	await (0,apply_context/* onAllHosts */.ko)(disbanding.map(({ host }) => host), state, (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'stopped and disabled', async () => {
-		const { id } = disbanding.find((each) => each.host === host).item;
+	await (0,apply_context/* onAllHosts */.ko)(retiring.map(({ host }) => host), state, (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'stopped and disabled', async () => {
+		const { id } = retiring.find((each) => each.host === host).item;
 		const paths = await (0,data/* retireRemovedMember */.aM)(host.site, {
 			id,
 			at: startedAt,
@@ -6598,8 +6677,8 @@ const disbandOtherMembers = async (items, context) => {
 const rebuildFromOneMember = async (items, context) => {
 	const { desired, startedAt, say, notice } = context;
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
-		const members = judgeRaftSnapshotMembers(context, item);
-		const mark = await findMissingMark(context, host.site);
+		const members = checkRaftSnapshotMembers(context, item);
+		const mark = await findMissingCommitMark(context, host.site);
 		const kept = await (0,data/* forceNewCluster */.ak)(host.site, {
 			id: item.id,
 			at: startedAt,
@@ -6614,14 +6693,14 @@ const rebuildFromOneMember = async (items, context) => {
 		if (members !== undefined) {
 			// Without a new raft snapshot, the next start would bring back the old members and wait for them.
 			await saveRaftSnapshots([item], context);
-			await (0,service/* restartService */.PE)(host.site);
+			await (0,host_service/* restartService */.PE)(host.site);
 			await waitUntilActive({ ...context, hosts: [host] }, () => undefined);
 		}
 		await context.audit(host, `${roll_history/* ONLY_MEMBER_ENTRY */.Rq} (--force-new-cluster), as member ${item.id}`);
 		notice(`the cluster runs again from ${host.member.name}, with all of its data; adding the other members`);
 	}
 };
-const findMissingMark = async ({ observed }, site) => {
+const findMissingCommitMark = async ({ observed }, site) => {
 	const read = async () => {
 		const { end, endOffset, database } = await (0,data/* readDataExcerpts */.XM)(site);
 		const mark = (0,commit_mark/* missingCommitMark */.JF)(end, (0,commit_mark/* appliedIndex */._b)(database));
@@ -6633,7 +6712,7 @@ const findMissingMark = async ({ observed }, site) => {
 	await (0,data/* stopSurvivor */.tF)(site);
 	return read();
 };
-const judgeRaftSnapshotMembers = ({ observed }, { member }) => {
+const checkRaftSnapshotMembers = ({ observed }, { member }) => {
 	const { binaries, raftMembers } = observed.hosts.find((host) => host.member === member);
 	if (!(0,raft_members/* canLoseMembers */.Jf)(binaries.etcd?.version ?? ''))
 		return undefined;
@@ -6812,12 +6891,12 @@ const relocate = async (items, context) => {
 		const site = cleanupSites.find(({ member }) => member === name) ?? host.site;
 		return relocateMemberData(context, { ...host, site }, item.moves);
 	};
-	const engine = waitingForDependentUnits(context, createMoveEngine(move));
+	const engine = withDependentUnitChecks(context, createMoveEngine(move));
 	await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
-		asked: [...staying, ...moving.map(({ member }) => member)],
+		checked: [...staying, ...moving.map(({ member }) => member)],
 	});
 };
-const HOST_GOES_ON = 'its host keeps trying to finish or roll back the move, and the next run waits for that';
+const HOST_CONTINUES = 'its host keeps trying to finish or roll back the move, and the next run waits for that';
 const relocateMemberData = async (context, host, moves) => {
 	const { startedAt: at, say } = context;
 	const { member, site } = host;
@@ -6831,26 +6910,26 @@ const relocateMemberData = async (context, host, moves) => {
 		failure = error;
 		return undefined;
 	});
-	const isKept = await finishOrUndoDataMove(context, host).catch((error) => {
+	const isMoved = await finishOrUndoDataMove(context, host).catch((error) => {
 		if (originals === undefined)
 			say(`${member.name}: ${(0,src_failure/* errorSentence */.O8)(failure)}`);
 		throw error;
 	});
-	if (!isKept) {
-		const place = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory';
+	if (!isMoved) {
+		const dataState = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory';
 		const serves = await waitForMemberAfterUndo(context, host);
-		throw (0,apply_context/* withState */.Q2)(failure, `${place}, ${serves ? 'and it serves from there' : 'but it does not serve'}`);
+		throw (0,apply_context/* withState */.Q2)(failure, `${dataState}, ${serves ? 'and it serves from there' : 'but it does not serve'}`);
 	}
 	for (const path of originals ?? [])
 		say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`);
 	const moved = moves.map(([from, to]) => `${from} to ${to}`).join(', ');
 	await context.audit(host, moved === '' ? roll_history/* STARTED_AFTER_MOVE_ENTRY */.m7 : `${roll_history/* DATA_MOVED_ENTRY */.C9} ${moved}`);
 };
-const settleLeftovers = async (items, context) => {
+const resolveEarlierChanges = async (items, context) => {
 	const { observed, say, live } = context;
 	const moving = (0,apply_context/* itemsWithHosts */._n)(context, items).filter(({ host }) => (0,state_hosts/* hostOf */.w4)(observed, host.member).moving);
 	if (moving.length === 0)
-		return revertLeftovers(items, context);
+		return resolveUnconfirmedChanges(items, context);
 	for (const { host } of moving) {
 		const { name } = host.member;
 		live.set(`waiting for the host of ${name} to finish or roll back the move of its data`);
@@ -6858,7 +6937,7 @@ const settleLeftovers = async (items, context) => {
 			say(`${name}: the move of an earlier run is finished, and it serves from the new directory`);
 			continue;
 		}
-		context.keep.putBack([name]);
+		context.record.rolledBack([name]);
 		const serves = await waitForMemberAfterUndo(context, host);
 		say(`${name}: the move of an earlier run is rolled back, ${serves ? 'and it serves' : 'but it does not serve'}`);
 	}
@@ -6869,7 +6948,7 @@ const dataMoveTimeLimits = ({ desired, observed }) => ({
 	startMs: desired.health.timeoutMs,
 });
 const finishOrUndoDataMove = (context, { site }) => settleMove(site, dataMoveTimeLimits(context)).catch((error) => {
-	throw (0,apply_context/* withState */.Q2)(error, HOST_GOES_ON);
+	throw (0,apply_context/* withState */.Q2)(error, HOST_CONTINUES);
 });
 const waitForMemberAfterUndo = (context, host) => {
 	const waiting = { ...context, hosts: [host], signal: new AbortController().signal };
@@ -6890,84 +6969,84 @@ const waitForMemberAfterUndo = (context, host) => {
 
 
 
-const RESTART_RULES = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember };
-const rulesToRevive = (frozen) => ({
+const RESTART_RULES = { ...DEFAULT_RULES, nextMember: DEFRAGMENT_RULES.nextMember };
+const rulesForFrozenMembers = (frozen) => ({
 	...RESTART_RULES,
-	nextMember: (view, task, done, sick) => {
-		const others = sick.filter(({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status);
-		return sick[0] && others.length === 0
-			? { kind: 'next', member: sick[0].member }
+	nextMember: (view, task, done, unhealthy) => {
+		const others = unhealthy.filter(({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status);
+		return unhealthy[0] && others.length === 0
+			? { kind: 'next', member: unhealthy[0].member }
 			: RESTART_RULES.nextMember(view, task, done, others);
 	},
 });
-const callOrStop = async (work, stop, call) => {
-	work.cachedView = undefined;
+const callOrStop = async (engine, stop, call) => {
+	engine.cachedView = undefined;
 	try {
 		return await call();
 	}
 	catch (cause) {
-		if (work.signal.aborted && !stop.inHand)
-			throw cancelledBefore(work, 'the next member was touched');
+		if (engine.signal.aborted && !stop.inHand)
+			throw cancelledBefore(engine, 'the next member was touched');
 		const kinds = cause instanceof src_failure/* Failure */.HR ? cause.facts.kinds : undefined;
-		const cancelled = work.signal.aborted;
-		throw rollFailure(work, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause });
+		const cancelled = engine.signal.aborted;
+		throw rolloutFailure(engine, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause });
 	}
 };
-const restartAsItIs = (hosts) => async (work, { member, sick }, before) => {
-	const { driver, task, signal } = work;
-	const { done } = wordsForTask(task);
-	await callOrStop(work, { what: `${member} was not ${done}`, member, shown: true }, () => hosts.openTurn(member));
-	const view = await checkBeforeOutage(work, member, before, sick);
+const restartOrReboot = (hosts) => async (engine, { member, unhealthy }, before) => {
+	const { driver, task, signal } = engine;
+	const { done } = wordingFor(task);
+	await callOrStop(engine, { what: `${member} was not ${done}`, member, shown: true }, () => hosts.openTurn(member));
+	const view = await checkBeforeOutage(engine, member, before, unhealthy);
 	const isReboot = task.act === 'reboot';
 	const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`;
-	enterPhase(work, member, isReboot ? 'reboot' : 'restart');
-	await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () => isReboot
+	enterPhase(engine, member, isReboot ? 'reboot' : 'restart');
+	await callOrStop(engine, { what, member, inHand: true, shown: isReboot }, () => isReboot
 		? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
-		: sick.includes(member)
+		: unhealthy.includes(member)
 			? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
 			: driver.restart(member));
 	// A new boot may give etcd the PID that it had before.
-	await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid);
-	work.rolled.push(member);
+	await requireHealthyAgain(engine, member, isReboot ? undefined : findMember(view, member)?.mainPid);
+	engine.changed.push(member);
 	await driver
 		.audit(member, isReboot ? roll_history/* REBOOTED_ENTRY */.sI : roll_history/* RESTARTED_ENTRY */.W3)
 		.catch((error) => driver.say(`${member}: could not write the audit line to its journal: ${(0,src_failure/* errorClause */.Y7)(error)}`));
 };
-const requireHealthyAgain = async (work, member, notPid) => {
-	const { policy, task } = work;
-	const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid });
-	const judge = (view, index) => {
-		const verdict = check(view, index);
+const requireHealthyAgain = async (engine, member, oldPid) => {
+	const { policy, task } = engine;
+	const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid });
+	const check = (view, index) => {
+		const verdict = checkSteady(view, index);
 		// At a boot, etcd may exit until the host has its address, and systemd then tries again.
 		const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart');
 		return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict;
 	};
-	const { verdict, view, cancelled } = await soakMember(work, member, { judge });
+	const { verdict, view, cancelled } = await soakMember(engine, member, { check });
 	const stop = { member, inHand: true, shown: true, cancelled };
 	if (cancelled)
-		throw rollFailure(work, {
+		throw rolloutFailure(engine, {
 			...stop,
-			what: `${(0,abort/* describeAbort */.e$)(work.signal)} before it was seen to be healthy again`,
+			what: `${(0,abort/* describeAbort */.e$)(engine.signal)} before it was seen to be healthy again`,
 		});
 	if (verdict.ok)
 		return;
 	const late = verdict.final ? '' : ` within ${(0,format/* formatDuration */.a3)(policy.timeoutMs)} (health-timeout)`;
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		...stop,
-		what: `${member} did not become healthy after its ${wordsForTask(task).act}${late}`,
-		why: await whyUnhealthy(work, member, verdict.reason, view),
+		what: `${member} did not become healthy after its ${wordingFor(task).noun}${late}`,
+		why: await whyUnhealthy(engine, member, verdict.reason, view),
 		state: 'this run changed none of its files, so it has nothing to roll back',
 		next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
 		nextRun: {},
 	});
 };
-const closeRestartTurn = async (work, hosts, member) => {
-	enterPhase(work, member, 'other services');
+const closeRestartTurn = async (engine, hosts, member) => {
+	enterPhase(engine, member, 'other services');
 	const stop = { what: 'its progress marker could not be written', member, shown: true };
-	const down = await callOrStop(work, stop, () => hosts.closeTurn(member));
+	const down = await callOrStop(engine, stop, () => hosts.closeTurn(member));
 	if (down === undefined)
 		return;
-	throw rollFailure(work, {
+	throw rolloutFailure(engine, {
 		...stop,
 		what: 'services that ran before the reboot are still down',
 		why: down.why,
@@ -6975,23 +7054,23 @@ const closeRestartTurn = async (work, hosts, member) => {
 		kinds: ['service-down'],
 	});
 };
-const restartEngine = (hosts) => defineEngine(async (work) => {
-	const { act, done } = wordsForTask(work.task);
-	refuseDowntime(work);
-	await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
+const restartEngine = (hosts) => defineEngine(async (engine) => {
+	const { noun, done } = wordingFor(engine.task);
+	refuseDowntime(engine);
+	await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
 		const { member } = turn;
-		await beginTurn(work, member);
+		await beginTurn(engine, member);
 		const stop = { what: `${member} was not ${done} after before-member`, member, shown: true };
-		if (await callOrStop(work, stop, () => hosts.isDue(member)))
-			await actBetweenGates(work, turn, restartAsItIs(hosts));
+		if (await callOrStop(engine, stop, () => hosts.isDue(member)))
+			await changeBetweenGates(engine, turn, restartOrReboot(hosts));
 		else
-			work.rolled.push(member);
-		await finishTurn(work, member);
-		await closeRestartTurn(work, hosts, member);
+			engine.changed.push(member);
+		await finishTurn(engine, member);
+		await closeRestartTurn(engine, hosts, member);
 	});
-	await waitForCluster(work, [], 'all members are done, but the cluster is not healthy', false);
-	await requireSameData(work, `after the last ${act}`);
-	return successResult(work);
+	await waitForCluster(engine, [], 'all members are done, but the cluster is not healthy', false);
+	await requireSameData(engine, `after the last ${noun}`);
+	return successResult(engine);
 });
 
 ;// CONCATENATED MODULE: ./src/host/restarts.ts
@@ -7074,7 +7153,7 @@ const openTurn = async (site, operation) => {
 };
 const NOT_REBOOTING = 24;
 const requestReboot = async (site, bootId, entry) => {
-	const args = [...bootArguments(site, 'reboot'), bootId, (0,service/* auditLine */.kk)(site, entry)];
+	const args = [...bootArguments(site, 'reboot'), bootId, (0,host_service/* auditLine */.kk)(site, entry)];
 	const result = await site
 		.run({ label: 'reboot the host', script: scripts.sh.reboot, args, timeoutMs: 15_000 })
 		.catch(() => undefined);
@@ -7162,7 +7241,7 @@ const rebootAndWait = async (site, reboot) => {
 		return state.isBooting ? 'it is still booting, and etcd does not serve yet' : undefined;
 	};
 	const checkOrExplain = () => observe().catch(async (error) => {
-		if (isBeyondWaiting(error))
+		if (isPermanentFailure(error))
 			throw error;
 		if (!(0,connect_failure/* isUnreachable */.R0)(error))
 			await (0,abort/* pause */.v7)(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal);
@@ -7188,7 +7267,7 @@ const rebootAndWait = async (site, reboot) => {
 		kinds: ['host-not-back'],
 	});
 };
-const isBeyondWaiting = (error) => (0,connect_failure/* showsOtherHostKey */.mD)(error) ||
+const isPermanentFailure = (error) => (0,connect_failure/* showsOtherHostKey */.mD)(error) ||
 	(0,sudo_failure/* isSudoPasswordRejected */.BV)(error) ||
 	(error instanceof src_failure/* Failure */.HR && error.facts.kinds?.includes('lock-taken') === true);
 const lockAgain = async (locks, signal) => {
@@ -7233,8 +7312,8 @@ const isHeldByOther = (error) => error instanceof lock/* LockedByOther */._;
 const HUNG_STOP_SECONDS = 10;
 const restartTask = (context, items) => {
 	const { members, ...task } = defragmentTask(context, items);
-	const place = ({ name }) => items.findIndex(({ member }) => member === name);
-	return { ...task, act: context.operation, members: members.toSorted((a, b) => place(a) - place(b)) };
+	const position = ({ name }) => items.findIndex(({ member }) => member === name);
+	return { ...task, act: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) };
 };
 const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 	if (context.desired.roll.beforeMember === '')
@@ -7251,11 +7330,11 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 		...(0,start_obstacles/* startAgainFindings */.t)(desired, observed, member, new Date()),
 		...(0,neighbours/* disabledServiceFindings */.c4)(desired, (0,state_hosts/* hostOf */.w4)(observed, { name: member }), facts),
 	];
-	const further = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
+	const newEdits = (0,checks_edits/* pendingEdits */.t)(desired, observed, desired.members.find(({ name }) => name === member))
 		.map(({ shown }) => shown)
 		.filter((shown) => !edits.includes(shown));
-	if (findings.length === 0 && further.length > 0)
-		context.say((0,message/* renderMessage */.e4)((0,restart_turns/* describeEdits */.XP)(member, further)));
+	if (findings.length === 0 && newEdits.length > 0)
+		context.say((0,message/* renderMessage */.e4)((0,restart_turns/* describeEdits */.XP)(member, newEdits)));
 	if (findings.length === 0)
 		return true;
 	throw new src_failure/* Failure */.HR({
@@ -7266,7 +7345,7 @@ const isDueAfterHook = async (context, { member, ifNeeded, edits = [] }) => {
 		kinds: (0,src_failure/* kindsOf */.tG)(findings),
 	});
 };
-const restartHosts = (context, items, spared) => {
+const restartHosts = (context, items, skipped) => {
 	const { operation, desired, cleanupSites, live } = context;
 	const siteOf = (name) => cleanupSites.find(({ member }) => member === name);
 	let bootId = '';
@@ -7274,11 +7353,11 @@ const restartHosts = (context, items, spared) => {
 		isDue: async (member) => {
 			const isDue = await isDueAfterHook(context, items.find((item) => item.member === member));
 			if (!isDue)
-				spared.add(member);
+				skipped.add(member);
 			return isDue;
 		},
 		openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
-		restartFrozen: (member) => (0,service/* restartService */.PE)(siteOf(member), HUNG_STOP_SECONDS),
+		restartFrozen: (member) => (0,host_service/* restartService */.PE)(siteOf(member), HUNG_STOP_SECONDS),
 		reboot: (member, signal) => rebootAndWait(siteOf(member), {
 			bootId,
 			entry: { ...context.caller, what: 'rebooting' },
@@ -7289,7 +7368,7 @@ const restartHosts = (context, items, spared) => {
 		}),
 		closeTurn: async (member) => {
 			// After a cancel there is no time to wait for services, so the next run ends the turn.
-			if (spared.has(member) || context.signal.aborted)
+			if (skipped.has(member) || context.signal.aborted)
 				return undefined;
 			const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs);
 			const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []));
@@ -7301,20 +7380,20 @@ const restartHosts = (context, items, spared) => {
 		},
 	};
 };
-const finishRestartTurns = (items, context) => finishTurns(items, context, async (work, member) => {
+const finishRestartTurns = (items, context) => finishTurns(items, context, async (engine, member) => {
 	if ((0,restart_turns/* hasOpenRestartTurn */.pK)(context.observed, member))
-		await closeRestartTurn(work, restartHosts(context, [], new Set()), member);
+		await closeRestartTurn(engine, restartHosts(context, [], new Set()), member);
 });
 const restartInTurn = async (items, context) => {
-	const spared = new Set();
-	const engine = waitingForDependentUnits(context, restartEngine(restartHosts(context, items, spared)));
-	const keep = (result) => context.keep.rolled({ ...result, rolled: result.rolled.filter((member) => !spared.has(member)) });
+	const skipped = new Set();
+	const engine = withDependentUnitChecks(context, restartEngine(restartHosts(context, items, skipped)));
+	const record = (result) => context.record.rollout({ ...result, rolled: result.rolled.filter((member) => !skipped.has(member)) });
 	try {
-		keep(await context.runEngine(restartTask(context, items), engine, rulesToRevive((0,restart_turns/* frozenMembersIn */.X3)(items))));
+		record(await context.runEngine(restartTask(context, items), engine, rulesForFrozenMembers((0,restart_turns/* frozenMembersIn */.X3)(items))));
 	}
 	catch (error) {
-		if (error instanceof RollFailure)
-			keep(error.result);
+		if (error instanceof RolloutFailure)
+			record(error.result);
 		throw error;
 	}
 };
@@ -7664,17 +7743,17 @@ const revokeOverConnection = async (site, [ca, cert, key], ids, signal) => {
 	}
 };
 
-;// CONCATENATED MODULE: ./src/apply/restore-work.ts
+;// CONCATENATED MODULE: ./src/apply/restore-state.ts
 const withAllScopes = async (items, scope, work) => {
 	let close = () => { };
 	const closing = new Promise((resolve) => (close = resolve));
 	const scopes = [];
 	const open = (item) => new Promise((resolve, reject) => {
-		const inside = (value) => {
+		const use = (value) => {
 			resolve(value);
 			return closing;
 		};
-		scopes.push(scope(item, inside).catch(reject));
+		scopes.push(scope(item, use).catch(reject));
 	});
 	try {
 		return await work(await Promise.all(items.map(open)));
@@ -7685,10 +7764,10 @@ const withAllScopes = async (items, scope, work) => {
 	}
 };
 
-;// CONCATENATED MODULE: ./src/apply/closed-start.ts
+;// CONCATENATED MODULE: ./src/apply/trial-start.ts
 /*
- * The first start of restored members. They run outside their units and accept only a certificate of this
- * run, so no client can read or write data that may still be thrown away.
+ * The trial start of restored members. They run outside their units and accept only a certificate of this
+ * run, so no client can read or write data that may still be discarded.
  */
 
 
@@ -7705,13 +7784,13 @@ const withAllScopes = async (items, scope, work) => {
 
 
 
-const verifyRestoredMembers = (start) => withAllScopes(start.members, (one, inside) => (0,restore/* whileClosed */.uF)(one.site, trialStartCommand(one, start.record.version), inside), async () => {
+const verifyRestoredMembers = (start) => withAllScopes(start.members, (restored, whileRunning) => (0,host_restore/* whileClosed */.uF)(restored.site, trialStartCommand(restored, start.record.version), whileRunning), async () => {
 	// No client is served meanwhile, so requests that do not depend on each other are sent together.
-	const serving = start.members.map((one) => waitForRestoredStatus(start, one));
-	const hashing = start.members.map(async (one, index) => {
+	const serving = start.members.map((restored) => waitForRestoredStatus(start, restored));
+	const hashing = start.members.map(async (restored, index) => {
 		await serving[index];
 		// The keys are hashed before leases can expire.
-		return requireRestoredAnswer(start, one, HASH, readHash);
+		return requireRestoredAnswer(start, restored, HASH, readHash);
 	});
 	const [hashes, statuses] = await Promise.all([
 		Promise.all(hashing),
@@ -7724,17 +7803,17 @@ const verifyRestoredMembers = (start) => withAllScopes(start.members, (one, insi
 	]);
 	if (start.record.revokesLeases)
 		await revokeLeases(start);
-	// Each member answers only once it has applied all that came before.
+	// A member responds only after it has applied all earlier entries.
 	await requireAllRestoredAnswers(start, ['del', PROBE_KEY], String);
 	start.say('the new members have a leader and no alarm, and accept writes');
 });
 const PROBE_KEY = 'etcd-deploy/probe/restore';
-const trialStartCommand = ({ member, observed, programs }, version) => {
+const trialStartCommand = ({ member, observed, binaries }, version) => {
 	const { name, clientUrl } = member;
 	const given = nextStartValue(observed, 'election-timeout') ?? '';
 	const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000;
 	return [
-		programs.etcd,
+		binaries.etcd,
 		`--name=${name}`,
 		`--listen-peer-urls=${(observed.adopted && nextStartValue(observed, 'listen-peer-urls')) || (0,flags/* listenPeerUrls */.ys)(member)}`,
 		`--advertise-client-urls=${clientUrl}`,
@@ -7749,20 +7828,20 @@ const trialStartCommand = ({ member, observed, programs }, version) => {
 	];
 };
 const restoreCheckFailure = (why, where, step = (0,src_failure/* retryAfter */.P9)('check the disks of the hosts (dmesg)')) => new src_failure/* Failure */.HR({ what: 'the restored members failed their check', where, why, ...step });
-const askRestoredMember = async (one, words, parse, ms) => {
-	const result = await (0,restore/* askClosedMember */.QT)(one.site, [one.programs.etcdctl, ...words], ms);
-	if (result.code !== restore/* CLOSED_EXITED */.rU)
+const queryRestoredMember = async (restored, args, parse, ms) => {
+	const result = await (0,host_restore/* askClosedMember */.QT)(restored.site, [restored.binaries.etcdctl, ...args], ms);
+	if (result.code !== host_restore/* CLOSED_EXITED */.rU)
 		return (0,replies/* toAnswer */.Gl)(result, parse);
-	throw restoreCheckFailure(`etcd exited: ${(0,exit_reason/* mainLoggedError */.IT)(result.stderr) || 'it logged no reason'}`, one.member.name, (0,src_failure/* retryAfter */.P9)('fix that'));
+	throw restoreCheckFailure(`etcd exited: ${(0,exit_reason/* mainLoggedError */.IT)(result.stderr) || 'it logged no reason'}`, restored.member.name, (0,src_failure/* retryAfter */.P9)('fix that'));
 };
 const wholeDatabaseTimeoutMs = ({ contents }) => (0,cluster_sizes/* timeForDatabase */.eH)(contents.sizeBytes);
-const requireRestoredAnswer = async (start, one, words, parse) => {
-	const answer = await askRestoredMember(one, words, parse, wholeDatabaseTimeoutMs(start));
+const requireRestoredAnswer = async (start, restored, args, parse) => {
+	const answer = await queryRestoredMember(restored, args, parse, wholeDatabaseTimeoutMs(start));
 	if (answer.ok)
 		return answer.value;
-	throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, src_failure/* RETRY */.p6);
+	throw restoreCheckFailure(`etcdctl ${args.join(' ')}: ${answer.reason}`, restored.member.name, src_failure/* RETRY */.p6);
 };
-const requireAllRestoredAnswers = (start, words, parse) => Promise.all(start.members.map((one) => requireRestoredAnswer(start, one, words, parse)));
+const requireAllRestoredAnswers = (start, args, parse) => Promise.all(start.members.map((restored) => requireRestoredAnswer(start, restored, args, parse)));
 const firstRowParser = (parse) => (stdout) => {
 	const [row] = parse(stdout);
 	if (row === undefined)
@@ -7773,14 +7852,14 @@ const [STATUS, HASH] = [
 	['endpoint', 'status'],
 	['endpoint', 'hashkv'],
 ];
-const [closed_start_readStatus, readHash] = [firstRowParser(replies/* parseEndpointStatus */.Nf), firstRowParser(replies/* parseEndpointHashKv */.CM)];
-const waitForRestoredStatus = async (start, one) => {
+const [trial_start_readStatus, readHash] = [firstRowParser(replies/* parseEndpointStatus */.Nf), firstRowParser(replies/* parseEndpointHashKv */.CM)];
+const waitForRestoredStatus = async (start, restored) => {
 	const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - (0,cluster_sizes/* timeForDatabase */.eH)(0);
-	const observe = () => askRestoredMember(one, STATUS, closed_start_readStatus, 3000);
+	const observe = () => queryRestoredMember(restored, STATUS, trial_start_readStatus, 3000);
 	const status = await (0,poll/* pollUntil */.g)(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal });
 	if (status.ok)
 		return status.value;
-	throw restoreCheckFailure(`it did not join the others: ${status.reason}`, one.member.name, {
+	throw restoreCheckFailure(`it did not join the others: ${status.reason}`, restored.member.name, {
 		next: 'check that the peer port is open between the hosts, or raise health-timeout',
 	});
 };
@@ -7812,32 +7891,32 @@ const clearDowngradeAndAlarms = async (start, statuses) => {
 	if (isFull) {
 		// Each member has been compacting since its start. This request fails, but only once that is finished
 		// (server/storage/mvcc/kvstore.go, updateCompactRev).
-		await Promise.all(members.map((one) => askRestoredMember(one, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start))));
+		await Promise.all(members.map((restored) => queryRestoredMember(restored, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start))));
 		await requireAllRestoredAnswers(start, ['defrag'], String);
 	}
 	await requireRestoredAnswer(start, members[0], ['alarm', 'disarm'], String);
-	const size = Math.max(...(await requireAllRestoredAnswers(start, STATUS, closed_start_readStatus)).map(({ dbSize }) => dbSize));
+	const size = Math.max(...(await requireAllRestoredAnswers(start, STATUS, trial_start_readStatus)).map(({ dbSize }) => dbSize));
 	if (size >= quota)
 		throw restoreCheckFailure(`without its history the database still holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and the quota is ${(0,cluster_sizes/* inMebibytes */.Ko)(quota)}`, undefined, (0,src_failure/* retryWithOtherInputs */.OC)('raise --quota-backend-bytes'));
 	say(`the database holds ${(0,cluster_sizes/* inMebibytes */.Ko)(size)}, and all alarms are disarmed`);
 };
 const listLeases = async (start) => {
-	// A member lists its own leases, so it must first catch up with the others, as it does for this read.
+	// A member lists leases from its local state, so this linearizable read first makes it catch up.
 	await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String);
 	return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())];
 };
 const LEASES_PER_CALL = 128;
 const revokeLeasesFromAllHosts = async ({ members }, ids) => {
-	const left = [...ids];
-	const share = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length));
-	let complaint = '';
-	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(members.map(async (one) => {
-		while (left.length > 0) {
-			const said = await (0,restore/* revokeLeasesWithEtcdctl */.tn)(one.site, one.programs.etcdctl, left.splice(0, share));
-			complaint = said.trim().split('\n').at(-1) || complaint;
+	const remaining = [...ids];
+	const batchSize = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length));
+	let lastError = '';
+	await (0,apply_context/* awaitAllThenThrowFirst */.DP)(members.map(async (restored) => {
+		while (remaining.length > 0) {
+			const output = await (0,host_restore/* revokeLeasesWithEtcdctl */.tn)(restored.site, restored.binaries.etcdctl, remaining.splice(0, batchSize));
+			lastError = output.trim().split('\n').at(-1) || lastError;
 		}
 	}));
-	return (0,src_text/* visibleLine */.P8)(complaint);
+	return (0,src_text/* visibleLine */.P8)(lastError);
 };
 const revokeLeases = async (start) => {
 	const { members, pems, say, signal } = start;
@@ -7849,12 +7928,12 @@ const revokeLeases = async (start) => {
 			throw error;
 		say(`leases are revoked with etcdctl, which is slow if there are many: ${(0,src_failure/* errorClause */.Y7)(error)}`);
 	});
-	let left = await listLeases(start);
-	if (left.length > 0) {
-		const complaint = await revokeLeasesFromAllHosts(start, left);
-		left = await listLeases(start);
-		const why = `${left.length} of ${(0,src_text/* count */.U9)(all.length, 'lease')} could not be revoked: ${complaint}`;
-		if (left.length > 0)
+	let remaining = await listLeases(start);
+	if (remaining.length > 0) {
+		const lastError = await revokeLeasesFromAllHosts(start, remaining);
+		remaining = await listLeases(start);
+		const why = `${remaining.length} of ${(0,src_text/* count */.U9)(all.length, 'lease')} could not be revoked: ${lastError}`;
+		if (remaining.length > 0)
 			throw restoreCheckFailure(why, undefined, src_failure/* RETRY */.p6);
 	}
 	say(`revoked ${(0,src_text/* count */.U9)(all.length, 'lease')}, and no member has one left`);
@@ -7865,7 +7944,7 @@ const requireSnapshotData = async (start, first) => {
 	const restoredAt = first[0].compactRevision;
 	// This read also waits until each member has caught up with the others.
 	const counts = await requireAllRestoredAnswers(start, ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`], parseKeyCount);
-	// Expired leases may have moved members on, and older releases cannot hash a compacted revision.
+	// Expired leases may have advanced the revision, and older releases cannot hash a compacted revision.
 	const at = (0,restore_record/* highestKnownRevision */.XM)(first.map(({ revision }) => revision));
 	const hashes = at === restoredAt ? first : await requireAllRestoredAnswers(start, [...HASH, `--rev=${at}`], readHash);
 	const isComparable = at === restoredAt && reference.hash !== '';
@@ -7882,8 +7961,8 @@ const requireSnapshotData = async (start, first) => {
 
 ;// CONCATENATED MODULE: ./src/apply/stages/restore.ts
 /*
- * The stages of a restore. The new data keeps a name of its own until every host has recorded the commit, and
- * no service can start in between. So clients find the old data or the new, whenever a run dies.
+ * The stages of a restore. The new data keeps a temporary name until every host has recorded the commit, and
+ * no service can start in between. So whenever a run dies, clients find either the old data or the new.
  */
 
 
@@ -7931,17 +8010,17 @@ const restoreBinDirOn = async (context, host) => {
 	const { sha256 } = await context.materials.archiveFor(host.machine, version);
 	return (0,host_release/* releasePath */.bD)({ binDir, version, sha256 });
 };
-const restoreProgramsOn = async (context, host) => {
+const restoreBinariesOn = async (context, host) => {
 	const toolkit = (0,as_member/* toolkitOf */.IR)(host.site);
 	if (toolkit) {
 		const { etcd, etcdctl, etcdutl } = toolkit.programs;
 		return { etcd, etcdctl, tool: etcdutl || etcdctl };
 	}
-	const folder = await restoreBinDirOn(context, host);
+	const binDir = await restoreBinDirOn(context, host);
 	return {
-		etcd: `${folder}/etcd`,
-		etcdctl: `${folder}/etcdctl`,
-		tool: `${folder}/${(0,storage_data/* snapshotTool */.xz)(context.desired.release.version)}`,
+		etcd: `${binDir}/etcd`,
+		etcdctl: `${binDir}/etcdctl`,
+		tool: `${binDir}/${(0,storage_data/* snapshotTool */.xz)(context.desired.release.version)}`,
 	};
 };
 const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,apply_context/* hostsOfItems */.hP)(context, items), async (host) => {
@@ -7967,13 +8046,13 @@ const prepareRestoreHosts = (items, context) => awaitOnEachHost(context, (0,appl
 });
 const buildRestoreData = (items, context) => buildRestoreDataOn(context, (0,apply_context/* hostsOfItems */.hP)(context, items));
 const buildRestoreDataOn = async (context, hosts) => {
-	const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)];
-	const { token, snapshot, members } = work.record;
-	const bump = (0,restore_record/* revisionBump */.wv)(work.record);
+	const [restore, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)];
+	const { token, snapshot, members } = restore.record;
+	const bump = (0,restore_record/* revisionBump */.wv)(restore.record);
 	const files = await deliver();
 	const buildOne = async (host, file) => {
 		const command = [
-			(await restoreProgramsOn(context, host)).tool,
+			(await restoreBinariesOn(context, host)).tool,
 			`--name=${host.member.name}`,
 			`--initial-advertise-peer-urls=${host.member.peerUrl}`,
 			`--initial-cluster=${Object.entries(members)
@@ -7983,10 +8062,10 @@ const buildRestoreDataOn = async (context, hosts) => {
 			'--mark-compacted',
 			...(snapshot.hasHash ? [] : ['--skip-hash-check']),
 		];
-		await (0,restore/* buildRestoredData */.$p)(host.site, { file, token, command, pems, workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size) });
+		await (0,host_restore/* buildRestoredData */.$p)(host.site, { file, token, command, pems, workMs: (0,cluster_sizes/* timeForDatabase */.eH)(snapshot.size) });
 	};
 	const readReference = async () => {
-		work.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]));
+		restore.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]));
 	};
 	await (0,apply_context/* awaitAllThenThrowFirst */.DP)([
 		awaitOnEachHost(context, hosts, (host, index) => (0,apply_context/* logDuration */.NQ)(context, host, `new data, with the revision raised by ${bump}, built`, () => buildOne(host, files[index]))),
@@ -7994,43 +8073,46 @@ const buildRestoreDataOn = async (context, hosts) => {
 	]);
 };
 const stopOldMembers = async (items, context) => {
-	const [work, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
+	const [restore, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
 	await restoreSourceOf(context).protect();
-	work.hooked = [];
+	restore.hooked = [];
 	for (const { member } of hosts) {
 		await context.restoreHook('before', member);
-		work.hooked.push(member);
+		restore.hooked.push(member);
 	}
-	work.hasBegun = true;
+	restore.hasBegun = true;
 	// This takes a reload of systemd, so it is done on all hosts while the members still serve.
-	await awaitOnEachHost(context, hosts, (host) => (0,restore/* fenceForRestore */.Dv)(host.site, restoreRecordFor(context, host.member.name, 'begun')));
+	await awaitOnEachHost(context, hosts, (host) => (0,host_restore/* fenceForRestore */.Dv)(host.site, restoreRecordFor(context, host.member.name, 'begun')));
 	const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member;
 	const leads = ({ member }) => member.name === leader;
 	if (leader !== undefined)
-		work.stoppedAt = performance.now();
+		restore.stoppedAt = performance.now();
 	// A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
 	for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
 		await awaitOnEachHost(context, group, (host) => {
-			// An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
+			// A rollback reads only the database, which with this setting can be seconds behind until etcd exits.
 			const isBehind = nextStartValue((0,state_hosts/* hostOf */.w4)(context.observed, host.member), 'backend-batch-interval');
-			return (0,restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
+			return (0,host_restore/* stopForRestore */.Q6)(host.site, isBehind ? 'wait' : 'kill');
 		});
 };
 const LARGEST_DATABASE = 8 * 1024 ** 3;
-const setAllOldDataAside = async (items, context) => {
-	const [work, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
-	const built = (0,restore_record/* revisionBump */.wv)(work.record);
+const moveAllOldDataAside = async (items, context) => {
+	const [restore, hosts] = [context.restore, (0,apply_context/* hostsOfItems */.hP)(context, items)];
+	const built = (0,restore_record/* revisionBump */.wv)(restore.record);
 	await awaitOnEachHost(context, hosts, async (host) => {
 		const { member, site } = host;
 		const record = restoreRecordFor(context, member.name, 'begun');
-		const stdout = await (0,restore/* setOldDataAside */.Qx)(site, record, (await restoreProgramsOn(context, host)).tool, (0,cluster_sizes/* timeForDatabase */.eH)(LARGEST_DATABASE));
+		const stdout = await (0,host_restore/* setOldDataAside */.Qx)(site, record, (await restoreBinariesOn(context, host)).tool, (0,cluster_sizes/* timeForDatabase */.eH)(LARGEST_DATABASE));
 		const status = (0,replies/* toAnswer */.Gl)({ code: 0, stdout, stderr: '' }, storage_data/* parseSnapshotStatus */.C7);
 		const revision = status.ok ? status.value.revision : undefined;
-		work.record = { ...work.record, oldRevision: (0,restore_record/* highestKnownRevision */.XM)([work.record.oldRevision, revision]) };
+		restore.record = {
+			...restore.record,
+			oldRevision: (0,restore_record/* highestKnownRevision */.XM)([restore.record.oldRevision, revision]),
+		};
 		if (status.ok || (0,state_hosts/* hostOf */.w4)(context.observed, member).hasMemberData)
 			context.say(`${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`);
 	});
-	if ((0,restore_record/* revisionBump */.wv)(work.record) !== built)
+	if ((0,restore_record/* revisionBump */.wv)(restore.record) !== built)
 		await buildRestoreDataOn(context, hosts.filter((host) => staysInCluster(context, host)));
 };
 const runRestoreTrial = async (items, context) => {
@@ -8041,7 +8123,7 @@ const runRestoreTrial = async (items, context) => {
 	const members = await Promise.all((0,apply_context/* hostsOfItems */.hP)(context, items).map(async (host) => ({
 		...host,
 		observed: (0,state_hosts/* hostOf */.w4)(observed, host.member),
-		programs: await restoreProgramsOn(context, host),
+		binaries: await restoreBinariesOn(context, host),
 	})));
 	await verifyRestoredMembers({
 		...restoreSourceOf(context),
@@ -8055,10 +8137,10 @@ const runRestoreTrial = async (items, context) => {
 };
 const commitRestore = async (items, context) => {
 	const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	// The record names only the hosts that stay. A cancel could miss a commit that only another host has.
+	// The record lists only the hosts that stay, so they commit first. Otherwise a cancel could miss a commit.
 	for (const isStaying of [true, false]) {
 		const group = hosts.filter((host) => staysInCluster(context, host) === isStaying);
-		await awaitOnEachHost(context, group, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'committed')));
+		await awaitOnEachHost(context, group, (host) => (0,host_restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'committed')));
 	}
 };
 const startRestoredMembers = async (items, context) => {
@@ -8075,10 +8157,10 @@ const startRestoredMembers = async (items, context) => {
 			: host.site.layout.adopted && opened.wasRunning
 				? 'start'
 				: 'enable';
-		await inTurn(host.site, () => (0,restore/* openRestored */.xx)(host.site, opened, how));
+		await inTurn(host.site, () => (0,host_restore/* openRestored */.xx)(host.site, opened, how));
 		void context.audit(host, `${roll_history/* RESTORED_ENTRY */.AZ} ${record.snapshot.name} as cluster ${record.clusterId}`);
 	});
-	// There is no verdict if members are missing, and the others may then lack a quorum.
+	// If members are missing, the plan has no health check, and the others may lack a quorum.
 	if ((0,stage/* membersIn */.Jp)(context.plan.stages, 'verify').length > 0)
 		await waitAndReportDowntime(context, hosts.filter((host) => staysInCluster(context, host)));
 	for (const { member } of hosts)
@@ -8090,7 +8172,7 @@ const waitAndReportDowntime = async (context, hosts) => {
 	await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()));
 	if (stoppedAt === undefined || firstActiveAt === undefined)
 		return;
-	// Another tool's unit may be active before its member serves. If it still does not, the verdict says so.
+	// Another tool's unit may be active before its member serves. If it never does, the health check says so.
 	const first = hosts[0];
 	const unit = (0,parse_unit/* parseUnit */.E8)((0,state_hosts/* hostOf */.w4)(context.observed, first.member).service.unit?.text ?? '');
 	const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify';
@@ -8103,11 +8185,11 @@ const waitAndReportDowntime = async (context, hosts) => {
 	}
 	const ms = Math.ceil(firstActiveAt - stoppedAt);
 	context.say(`no member served for ${(0,format/* formatDuration */.a3)(ms)}`);
-	context.keep.downtime(ms);
+	context.record.downtime(ms);
 };
 const finishRestore = async (items, context) => {
 	const hosts = (0,apply_context/* hostsOfItems */.hP)(context, items);
-	await awaitOnEachHost(context, hosts, (host) => (0,restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'done')));
+	await awaitOnEachHost(context, hosts, (host) => (0,host_restore/* writeRestoreRecord */.hZ)(host.site, restoreRecordFor(context, host.member.name, 'done')));
 };
 const undoRestore = async (context, error) => {
 	const { desired, cleanupSites, warn } = context;
@@ -8116,8 +8198,8 @@ const undoRestore = async (context, error) => {
 	const inTurn = newStartQueue(context);
 	await Promise.all(cleanupSites.map((site) => {
 		const { member: name } = site;
-		const work = () => (0,restore/* putOldDataBack */.ag)(site, restoreRecordFor(context, name, 'begun'));
-		return (hasBegun ? inTurn(site, work) : work()).catch((reason) => {
+		const restoreOldData = () => (0,host_restore/* putOldDataBack */.ag)(site, restoreRecordFor(context, name, 'begun'));
+		return (hasBegun ? inTurn(site, restoreOldData) : restoreOldData()).catch((reason) => {
 			stuck.push(name);
 			warn((0,src_failure/* errorSentence */.O8)(reason));
 		});
@@ -8156,13 +8238,13 @@ const adoptedFactsOf = ({ observed }, { member }) => {
 		throw new Error(`${member.name} has this action's layout`);
 	return host;
 };
-const firstPairOf = (context, host) => context.materials.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
+const issueFirstPair = (context, host) => context.materials.issue(host.member, (0,added_tls/* firstCertificateRequest */.R_)(context.desired, host.member, adoptedFactsOf(context, host)));
 const placeTlsFiles = (items, context) => {
-	const place = async (host) => {
+	const install = async (host) => {
 		const { site } = host;
 		const { serviceName, serviceUser, adopted } = site.layout;
 		const { ca, serverCertificate, serverKey } = (0,added_tls/* addedTlsFiles */.dw)(adoptedFactsOf(context, host));
-		const pair = await firstPairOf(context, host);
+		const pair = await issueFirstPair(context, host);
 		const caDir = (0,cluster_paths/* parentOf */.gN)(ca);
 		const layout = { serviceName, serviceUser, caDir, binDir: (0,cluster_paths/* parentOf */.gN)(caDir), dataDir: '', walDir: '' };
 		await (0,files/* ensureDirectories */.m5)({ ...site, layout });
@@ -8174,7 +8256,7 @@ const placeTlsFiles = (items, context) => {
 			{ ...forAll, path: serverCertificate, content: pair.certificatePem },
 		]);
 	};
-	return (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the members run as before', (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'certificates installed', () => place(host)), context.signal);
+	return (0,apply_context/* onAllHosts */.ko)((0,apply_context/* hostsOfItems */.hP)(context, items), 'the members run as before', (host) => (0,apply_context/* logDuration */.NQ)(context, host, 'certificates installed', () => install(host)), context.signal);
 };
 
 // EXTERNAL MODULE: ./src/cluster/auth/users.ts
@@ -8315,30 +8397,33 @@ const tryOverGateway = async ({ member, site }, users, ca) => {
 
 
 
-const callsOfChange = (change, password) => {
+const callsForUserChange = (change, password) => {
 	const { user, account, addsRole, grants, revokes, gains, loses } = change;
 	const role = (0,users/* roleOfUser */.dV)(user);
-	const typed = (verb) => ({
+	const withPassword = (verb) => ({
 		words: ['user', verb, '--interactive=false', '--', user],
 		input: `${password}\n`,
 		harmless: 'already exists',
 	});
-	const ofAccount = {
+	const accountCalls = {
 		add: [{ words: ['user', 'add', '--no-password', '--', user], harmless: 'already exists' }],
-		'add-with-password': [typed('add')],
-		password: [typed('passwd')],
-		replace: [{ words: ['user', 'delete', '--', user], harmless: 'user name not found' }, typed('add')],
+		'add-with-password': [withPassword('add')],
+		password: [withPassword('passwd')],
+		replace: [
+			{ words: ['user', 'delete', '--', user], harmless: 'user name not found' },
+			withPassword('add'),
+		],
 	};
 	return [
 		...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
 		...grants.map((grant) => ({ words: (0,api_users/* grantWords */.AI)(role, grant) })),
-		...(account ? ofAccount[account] : []),
+		...(account ? accountCalls[account] : []),
 		...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
 		...revokes.map((range) => ({ words: (0,api_users/* revokeWords */.i2)(role, range), harmless: 'not granted' })),
 		...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
 	];
 };
-const changeThrough = async ({ site, currentMember }, label, calls) => {
+const runUserCalls = async ({ site, currentMember }, label, calls) => {
 	const results = await (0,host_users/* runEtcdctlCalls */.A8)(site, { label, endpoint: currentMember.clientUrl }, calls);
 	calls.forEach(({ words, harmless }, at) => {
 		const result = results[at];
@@ -8348,7 +8433,7 @@ const changeThrough = async ({ site, currentMember }, label, calls) => {
 		throw new src_failure/* Failure */.HR({ what: `cannot ${label}`, where: (0,refusal/* describeHost */.Ys)(site), why });
 	});
 };
-const despiteCancel = ({ cleanupSites }, host) => ({
+const withCleanupSite = ({ cleanupSites }, host) => ({
 	...host,
 	site: cleanupSites.find(({ member }) => member === host.member.name) ?? host.site,
 });
@@ -8364,7 +8449,7 @@ const changeUsers = async (items, context) => {
 	try {
 		if (context.observed.users?.isOn && (0,stage/* membersIn */.Jp)(context.plan.stages, 'logins').length > 0)
 			await (0,files/* writeUsersNote */.UR)(host.site);
-		await changeThrough(host, 'change the users', items.flatMap((item) => callsOfChange(item, passwordOf(item))));
+		await runUserCalls(host, 'change the users', items.flatMap((item) => callsForUserChange(item, passwordOf(item))));
 	}
 	catch (error) {
 		throw (0,apply_context/* withState */.Q2)(error, 'some users may be changed already, and the next run continues from there');
@@ -8379,22 +8464,22 @@ const timerSeconds = ({ desired, credentials }) => Math.ceil(desired.health.time
 const switchAuthentication = async (items, context) => {
 	const [{ item, host }] = (0,apply_context/* itemsWithHosts */._n)(context, items);
 	if (!item.isOn) {
-		await changeThrough(host, 'disable authentication', [DISABLE]);
+		await runUserCalls(host, 'disable authentication', [DISABLE]);
 		context.say('authentication is off');
 		return context.audit(host, 'switched authentication off');
 	}
 	const [endpoint, seconds] = [host.currentMember.clientUrl, timerSeconds(context)];
-	const clusterId = context.observed.cluster?.clusterId ?? (await newClusterId(host));
+	const clusterId = context.observed.cluster?.clusterId ?? (await readClusterId(host));
 	try {
 		await (0,host_users/* switchOnWithTimer */.LF)(host.site, { endpoint, clusterId, seconds });
 	}
 	catch (error) {
-		throw (0,apply_context/* withState */.Q2)(error, await undoAndDescribe(context, host));
+		throw (0,apply_context/* withState */.Q2)(error, await rollBackAndDescribe(context, host));
 	}
 	const time = (0,format/* formatDuration */.a3)(seconds * 1000);
 	context.say(`authentication is on; ${item.member} disables it in ${time} unless all logins work`);
 };
-const newClusterId = async ({ site, currentMember }) => {
+const readClusterId = async ({ site, currentMember }) => {
 	const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl };
 	const [result] = await (0,host_users/* runEtcdctlCalls */.A8)(site, where, [{ words: ['member', 'list'] }]);
 	const answer = result && (0,replies/* toAnswer */.Gl)(result, replies/* parseMemberList */.Gv);
@@ -8403,20 +8488,20 @@ const newClusterId = async ({ site, currentMember }) => {
 	const state = 'authentication is still off';
 	throw new src_failure/* Failure */.HR({ what: `cannot ${where.label}`, where: (0,refusal/* describeHost */.Ys)(site), why: answer?.reason, state });
 };
-const undoSwitch = async (context, host) => {
-	const { site } = despiteCancel(context, host);
+const rollBackAuthentication = async (context, host) => {
+	const { site } = withCleanupSite(context, host);
 	if (await (0,host_users/* endSwitch */.Kt)(site, 'undo'))
 		return;
-	await Promise.any(context.hosts.map((any) => changeThrough(despiteCancel(context, any), 'disable authentication', [DISABLE]))).catch(({ errors }) => {
+	await Promise.any(context.hosts.map((any) => runUserCalls(withCleanupSite(context, any), 'disable authentication', [DISABLE]))).catch(({ errors }) => {
 		const next = 'bring the members back if they are down, and set etcd-user and etcd-password as the earlier run did';
 		throw errors[0] instanceof src_failure/* Failure */.HR ? errors[0].withFacts({ next }) : errors[0];
 	});
 	await (0,host_users/* endSwitch */.Kt)(site, 'forget');
 };
-const undoAndDescribe = (context, host) => undoSwitch(context, host).then(() => 'authentication is off again, and the users stay', (error) => `authentication may still be on (${(0,src_failure/* errorClause */.Y7)(error)}), until the timer on ${host.member.name} or the next deploy disables it`);
-const revertUnprovenSwitches = async (items, context) => {
+const rollBackAndDescribe = (context, host) => rollBackAuthentication(context, host).then(() => 'authentication is off again, and the users stay', (error) => `authentication may still be on (${(0,src_failure/* errorClause */.Y7)(error)}), until the timer on ${host.member.name} or the next deploy disables it`);
+const rollBackUnverifiedAuthentication = async (items, context) => {
 	for (const { item, host } of (0,apply_context/* itemsWithHosts */._n)(context, items)) {
-		await (item.isOutdated ? (0,host_users/* endSwitch */.Kt)(host.site, 'forget') : undoSwitch(context, host));
+		await (item.isOutdated ? (0,host_users/* endSwitch */.Kt)(host.site, 'forget') : rollBackAuthentication(context, host));
 		if (!item.isOutdated)
 			context.notice('authentication is off again: an earlier run did not verify the logins');
 	}
@@ -8427,16 +8512,16 @@ const requireLogins = async (hosts, context) => {
 	const caPem = [desired.certificates.caPem, ...observed.hosts.map(({ files }) => files.ca?.text ?? '')].join('\n');
 	const tried = await Promise.all(hosts.map(async ({ currentMember: member, site }) => {
 		let tries = 0;
-		// A second try gets over an election.
+		// A second attempt covers a leader election.
 		const result = await (0,poll/* pollUntil */.g)(() => tryLogins({ member, site }, credentials, caPem), ({ problems }) => problems.length === 0 || ++tries === 2, { timeoutMs: Infinity, everyMs: 1000, signal });
 		return { name: member.name, ...result };
 	}));
 	signal.throwIfAborted();
-	const lending = tried.flatMap(({ name, lendsName }) => lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
+	const bypassable = tried.flatMap(({ name, lendsName }) => lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : []);
 	const failed = [
 		...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
-		// A cluster that was open in this way before must still be able to change its passwords.
-		...((0,stage/* membersIn */.Jp)(context.plan.stages, 'authentication').length > 0 ? lending : []),
+		// A cluster that already allowed this bypass must still be able to change its passwords.
+		...((0,stage/* membersIn */.Jp)(context.plan.stages, 'authentication').length > 0 ? bypassable : []),
 	];
 	if (failed.length > 0) {
 		const step = (0,src_failure/* retryAfter */.P9)("look for the cause in these members' settings and journals");
@@ -8453,9 +8538,9 @@ const requireLogins = async (hosts, context) => {
 		context.warn(`passwords were not tested at the JSON gateway of ${names}, only over gRPC: ${untried[0].gatewayUntried}`);
 	}
 	const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ');
-	for (const { where, what } of lending)
+	for (const { where, what } of bypassable)
 		context.warn((0,message/* ofMember */.mB)(where, what));
-	const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : '';
+	const but = bypassable.length > 0 ? '; but they can be bypassed at the JSON gateway' : '';
 	context.say(`logins and permissions are as declared on ${(0,src_text/* count */.U9)(hosts.length, 'member')}: ${who}${but}`);
 };
 const verifyLogins = async (items, context) => {
@@ -8467,18 +8552,18 @@ const verifyLogins = async (items, context) => {
 	}
 	catch (error) {
 		const stays = 'the users are changed, authentication stays on, and the next deploy tests the logins again';
-		throw (0,apply_context/* withState */.Q2)(error, timer ? await undoAndDescribe(context, timer) : stays);
+		throw (0,apply_context/* withState */.Q2)(error, timer ? await rollBackAndDescribe(context, timer) : stays);
 	}
 	if (timer)
-		await confirmSwitch(context, timer);
-	const noted = [
+		await confirmAuthentication(context, timer);
+	const marked = [
 		...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
 		...(timer ? [] : (0,stage/* membersIn */.Jp)(plan.stages, 'users')),
 	];
-	await Promise.all(hostsIn(noted).map(({ site }) => (0,files/* removeUsersNote */.Br)(site)));
+	await Promise.all(hostsIn(marked).map(({ site }) => (0,files/* removeUsersNote */.Br)(site)));
 };
-const confirmSwitch = async (context, host) => {
-	const isInTime = await (0,host_users/* endSwitch */.Kt)(despiteCancel(context, host).site, 'confirm').catch((error) => {
+const confirmAuthentication = async (context, host) => {
+	const isInTime = await (0,host_users/* endSwitch */.Kt)(withCleanupSite(context, host).site, 'confirm').catch((error) => {
 		throw (0,apply_context/* withState */.Q2)(error, 'all logins work, but the timer may still disable authentication');
 	});
 	if (isInTime)
@@ -8486,12 +8571,14 @@ const confirmSwitch = async (context, host) => {
 	throw new src_failure/* Failure */.HR({
 		what: `the logins were not verified within ${(0,format/* formatDuration */.a3)(timerSeconds(context) * 1000)}`,
 		where: (0,refusal/* describeHost */.Ys)(host.site),
-		state: await undoAndDescribe(context, host),
+		state: await rollBackAndDescribe(context, host),
 		...(0,src_failure/* retryWithOtherInputs */.OC)('raise health-timeout'),
 	});
 };
 
-;// CONCATENATED MODULE: ./src/apply/carry-out.ts
+;// CONCATENATED MODULE: ./src/apply/apply-stages.ts
+// Applies the stages of a plan. `EXECUTORS` maps each stage to its function, and `applyStages` calls them in
+// order. A rolling upgrade consists mainly of the stages `staging` and `roll`.
 
 
 
@@ -8532,8 +8619,8 @@ const clearStagedOnFailure = async ({ cleanupSites, signal }, work) => {
 	}
 };
 const verify = (_, context) => context.verify();
-const AROUND_TURNS = {
-	'cancel-downgrade': cancelLeftDowngrade,
+const RESTART_AND_REBOOT_STAGES = {
+	'cancel-downgrade': cancelLeftoverDowngrade,
 	'finish-turns': finishRestartTurns,
 	'save-snapshots': saveRaftSnapshots,
 	verify,
@@ -8542,11 +8629,11 @@ const AROUND_TURNS = {
 const EXECUTORS = {
 	deploy: {
 		'restore-cancel': cancelRestore,
-		'revert-leftovers': settleLeftovers,
-		// `carryOut` does this work after any stage that starts a member.
+		'revert-leftovers': resolveEarlierChanges,
+		// `applyStages` does this work after any stage that starts a member.
 		resume: () => Promise.resolve(),
-		'revert-authentication': revertUnprovenSwitches,
-		disband: disbandOtherMembers,
+		'revert-authentication': rollBackUnverifiedAuthentication,
+		disband: retireOtherMembers,
 		force: rebuildFromOneMember,
 		fetch: fetchReleases,
 		prepare: prepareHosts,
@@ -8556,10 +8643,10 @@ const EXECUTORS = {
 		'tls-files': placeTlsFiles,
 		correct: correctHosts,
 		tools: installTools,
-		certificates: renewCertificatesBeforeRoll,
+		certificates: renewCertificatesBeforeRestarts,
 		start: startStoppedMembers,
 		'finish-turns': finishTurns,
-		'cancel-downgrade': cancelLeftDowngrade,
+		'cancel-downgrade': cancelLeftoverDowngrade,
 		'save-snapshots': saveRaftSnapshots,
 		'member-rows': completeStoredMemberLists,
 		snapshot: takePlannedSnapshots,
@@ -8572,11 +8659,11 @@ const EXECUTORS = {
 		readdress: updatePeerUrls,
 		relocate: relocate,
 		'enable-downgrade': lowerStorageVersion,
-		roll: rollMembers,
+		roll: applyRollingRestart,
 		prune: pruneOldReleases,
 		'end-downgrade': finishDowngrade,
 		'late-save-snapshots': saveRaftSnapshots,
-		'late-certificates': renewCertificatesAfterRoll,
+		'late-certificates': renewCertificatesAfterRestarts,
 		verify,
 		confirm: removeBootstrapMarkers,
 		users: changeUsers,
@@ -8591,14 +8678,14 @@ const EXECUTORS = {
 		disarm: disarmNoSpaceAlarm,
 		verify,
 	},
-	restart: { ...AROUND_TURNS, thaw: thawMembers, restart: restartInTurn },
-	reboot: { ...AROUND_TURNS, reboot: restartInTurn },
+	restart: { ...RESTART_AND_REBOOT_STAGES, thaw: thawMembers, restart: restartInTurn },
+	reboot: { ...RESTART_AND_REBOOT_STAGES, reboot: restartInTurn },
 	restore: {
 		fetch: fetchReleases,
 		'restore-prepare': prepareRestoreHosts,
 		'restore-build': buildRestoreData,
 		'restore-stop': stopOldMembers,
-		'restore-set-aside': setAllOldDataAside,
+		'restore-set-aside': moveAllOldDataAside,
 		'restore-prove': runRestoreTrial,
 		'restore-commit': commitRestore,
 		'restore-install': prepareHosts,
@@ -8624,16 +8711,16 @@ const removeAbandonedFiles = async ({ desired, observed, cleanupSites, }) => {
 		};
 		return [
 			...(host?.abandoned || host?.destination?.abandoned ? [removeFiles()] : []),
-			...(host?.hasNewData && !isRestoring ? [(0,restore/* discardUnrecordedData */.MO)(site)] : []),
+			...(host?.hasNewData && !isRestoring ? [(0,host_restore/* discardUnrecordedData */.MO)(site)] : []),
 			...(endsRestore ? [(0,stored_snapshots/* unprotectSnapshots */.sS)(site, desired.snapshot.dir)] : []),
 		];
 	}));
 };
-const isRoll = ({ kind }) => kind === 'roll';
+const isRollingRestart = ({ kind }) => kind === 'roll';
 const isPreparation = ({ kind }) => ['snapshot', 'staging', 'enable-downgrade'].includes(kind);
 const STARTS_MEMBERS = ['deploy', 'restart', 'reboot', 'restore'];
-const carryOut = async (operation, stages, context) => {
-	// The chapters below let only the stages of this operation through.
+const applyStages = async (operation, stages, context) => {
+	// The cast is safe, because the loop below runs only this operation's stages.
 	const executors = EXECUTORS[operation];
 	const call = ({ kind, items }) => executors[kind](items, context);
 	const execute = (stage) => {
@@ -8641,18 +8728,18 @@ const carryOut = async (operation, stages, context) => {
 			context.markChanged(stage);
 		return call(stage);
 	};
-	const probe = stages.some(isRoll) ? context.preparationProbe : undefined;
+	const probe = stages.some(isRollingRestart) ? context.preparationProbe : undefined;
 	try {
 		for (const chapter of (0,planners/* chaptersOf */.cy)(operation)) {
 			const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind));
 			if (planned.length === 0)
 				continue;
-			// The roll takes the probe over. Other work may change the members through which it writes.
+			// The rolling restart takes over the write probe. Any other stage may change the members it writes to.
 			if (planned.some(isPreparation))
 				await probe?.start();
-			else if (!planned.some(isRoll))
+			else if (!planned.some(isRollingRestart))
 				await probe?.stop();
-			await carryOutChapter(chapter, planned, context, execute);
+			await applyStageGroup(chapter, planned, context, execute);
 		}
 	}
 	finally {
@@ -8662,7 +8749,7 @@ const carryOut = async (operation, stages, context) => {
 	if (STARTS_MEMBERS.includes(operation))
 		await recordWhatMembersLoaded(stages, context);
 };
-const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
+const applyStageGroup = ({ title, parallel }, stages, context, execute) => {
 	const work = async () => {
 		if (parallel)
 			await (0,apply_context/* awaitAllThenThrowFirst */.DP)(stages.map(execute));
@@ -8671,9 +8758,11 @@ const carryOutChapter = ({ title, parallel }, stages, context, execute) => {
 				await execute(stage);
 	};
 	const changesHosts = stages.some((stage) => (0,planners/* touchedBy */.Oq)(stage).length > 0);
-	const part = () => title ? context.part(title(stages[0]?.items.length ?? 0), work, changesHosts) : work();
-	// The cleanup wraps the whole part, because a cancelled run fails before the part's work begins.
-	return stages.some(({ kind }) => planners/* STAGES */.an[kind].stagesFiles) ? clearStagedOnFailure(context, part) : part();
+	const runInLogGroup = () => title ? context.group(title(stages[0]?.items.length ?? 0), work, changesHosts) : work();
+	// The cleanup wraps the whole log group, because a cancelled run fails before the group's work begins.
+	return stages.some(({ kind }) => planners/* STAGES */.an[kind].stagesFiles)
+		? clearStagedOnFailure(context, runInLogGroup)
+		: runInLogGroup();
 };
 
 // EXTERNAL MODULE: ./src/plan/data/backup.ts
@@ -8698,7 +8787,7 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 		return staying.find(answers) ?? staying[0] ?? leaving;
 	};
 	return ({ task, members }) => {
-		const withPlace = (turn) => {
+		const withMarkerHost = (turn) => {
 			const earlier = unfinished.get(turn.member);
 			if (earlier?.removal)
 				return { ...turn, host: earlier.host, removal: earlier.removal };
@@ -8711,9 +8800,9 @@ const sshTurnMarkers = ({ desired, observed, sites }) => {
 		return {
 			unfinished,
 			save: async (turn) => {
-				const placed = withPlace(turn);
-				await put(placed, placed);
-				unfinished.set(turn.member, placed);
+				const recorded = withMarkerHost(turn);
+				await put(recorded, recorded);
+				unfinished.set(turn.member, recorded);
 			},
 			noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
 			delete: async (member) => {
@@ -8838,7 +8927,7 @@ const STEPS = {
 	move: 'move',
 };
 const hookStepOf = (act = 'roll') => STEPS[act];
-const runMemberHook = async (run, when, member, about) => {
+const runMemberHook = async (run, when, member, variables) => {
 	const { beforeMember, afterMember } = run.inputs.desired.roll;
 	const command = when === 'before' ? beforeMember : afterMember;
 	if (command === '')
@@ -8847,7 +8936,7 @@ const runMemberHook = async (run, when, member, about) => {
 		name: `${when}-member`,
 		member: member.name,
 		endpoint: member.clientUrl,
-		...about,
+		...variables,
 		timeoutMs: HOOK_MS,
 		log: (line) => run.ci.info(line),
 		signal: run.signal,
@@ -8902,17 +8991,17 @@ var release_archive = __webpack_require__(79371);
 
 
 
-const signAhead = async (run, stages, context) => {
+const signCertificatesInAdvance = async (run, stages, context) => {
 	const members = (0,planners/* certifiedIn */.p8)(stages);
 	if (!run.inputs.issuer || members.length === 0)
 		return;
-	await run.part(`Have the certificates of ${(0,src_text/* count */.U9)(members.length, 'member')} signed`, async () => {
+	await run.group(`Have the certificates of ${(0,src_text/* count */.U9)(members.length, 'member')} signed`, async () => {
 		const waiting = context.hosts.filter(({ member }) => members.includes(member.name));
 		const outcomes = await Promise.allSettled(waiting.map((host) => {
 			if ((0,stage/* membersIn */.Jp)(stages, 'tls-files').includes(host.member.name))
-				return firstPairOf(context, host);
+				return issueFirstPair(context, host);
 			const copy = (0,stage/* membersIn */.Jp)(stages, 'join').includes(host.member.name) && host.unit().setup?.copy;
-			return copy ? issuePairFiles(context, host, copy) : newPairsOf(context, host);
+			return copy ? issuePairFiles(context, host, copy) : issueNewPairs(context, host);
 		}));
 		const failed = outcomes.find((outcome) => outcome.status === 'rejected');
 		if (!failed)
@@ -8971,29 +9060,29 @@ const watchCongestion = async (links) => {
 		fastestMs.set(link, Math.min(fastestOn(link), performance.now() - began));
 	};
 	await Promise.all(links.map(ping));
-	let open;
+	let pending;
 	let finishedMs = 0;
 	let isStopped = false;
 	const totalMs = () => {
-		if (!open)
+		if (!pending)
 			return finishedMs;
-		const ms = performance.now() - open.began;
-		return finishedMs + (ms > fastestOn(open.link) + LATE_BY_MS ? ms : 0);
+		const ms = performance.now() - pending.began;
+		return finishedMs + (ms > fastestOn(pending.link) + LATE_BY_MS ? ms : 0);
 	};
 	const follow = (link) => {
 		if (isStopped)
 			return;
 		finishedMs = totalMs();
 		const own = { link, began: performance.now() };
-		open = own;
+		pending = own;
 		void ping(link).then(() => {
-			if (open === own)
+			if (pending === own)
 				follow(link);
 		});
 	};
 	const stop = () => {
 		finishedMs = totalMs();
-		open = undefined;
+		pending = undefined;
 		isStopped = true;
 	};
 	return { follow, totalMs, stop };
@@ -9026,7 +9115,8 @@ const writeGapSoFar = (gaps, now) => {
 	return { longestMs, from: longestFrom, failed };
 };
 
-;// CONCATENATED MODULE: ./src/apply/canary.ts
+;// CONCATENATED MODULE: ./src/apply/write-probe.ts
+// The write probe: writes one key in a loop during a rollout, to measure the write gaps that clients see.
 
 
 
@@ -9067,8 +9157,8 @@ class LeasedKey {
 			this.#renew().catch(() => { });
 	}
 	async write() {
-		const { endpoints, tryMs, isOver } = this.#options;
-		for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
+		const { endpoints, tryMs, isStopped } = this.#options;
+		for (let tried = 0; tried < endpoints.length && !isStopped(); tried++) {
 			try {
 				await this.#put().catch(async (error) => {
 					if (!(0,gateway/* isLeaseGone */.AI)(error))
@@ -9079,7 +9169,7 @@ class LeasedKey {
 				return true;
 			}
 			catch {
-				if (isOver())
+				if (isStopped())
 					return false;
 				this.#failOver();
 			}
@@ -9143,16 +9233,16 @@ class LeasedKey {
 		}
 	}
 }
-const EVERY_MS = 25;
-const canaryInterval = ({ members, roll }) => roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS;
-const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseSeconds = 60, }) => {
+const INTERVAL_MS = 25;
+const writeProbeInterval = ({ members, roll }) => roll.maxWriteGapMs === undefined ? Math.round(INTERVAL_MS * Math.max(1, members.length / 3)) : INTERVAL_MS;
+const startWriteProbe = async ({ endpoints, everyMs = INTERVAL_MS, tryMs = 1000, leaseSeconds = 60, }) => {
 	let stoppedAt;
 	let congestion;
 	const key = new LeasedKey({
 		endpoints,
 		tryMs,
 		leaseSeconds,
-		isOver: () => stoppedAt !== undefined,
+		isStopped: () => stoppedAt !== undefined,
 		onFailover: (next) => congestion?.follow(next),
 	});
 	const reasons = await key.begin();
@@ -9197,7 +9287,7 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 	const looping = loop();
 	return {
 		kind: 'running',
-		canary: {
+		writeProbe: {
 			gap: () => writeGapSoFar(gaps, clock()),
 			limitedGap: () => writeGapSoFar(limited, clock()),
 			beginPreparation: async () => {
@@ -9209,7 +9299,7 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 				limited = newWriteGaps(clock());
 			},
 			ignoredMs: () => ignoredMs,
-			turn: () => {
+			takeTurnGap: () => {
 				const ms = longestGapInTurn(gaps, clock());
 				gaps = withTurnGapReset(gaps);
 				return ms;
@@ -9228,7 +9318,7 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 	};
 };
 
-;// CONCATENATED MODULE: ./src/run/context/canary.ts
+;// CONCATENATED MODULE: ./src/run/context/connect-write-probe.ts
 
 
 
@@ -9236,19 +9326,22 @@ const startCanary = async ({ endpoints, everyMs = EVERY_MS, tryMs = 1000, leaseS
 
 const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 };
 const ETCDCTL_TIMEOUT_MS = 2000;
-const beginCanary = async (run, sites, tls, places) => {
-	const members = [...(0,gateway/* memberSites */.$f)({ members: places }, sites), ...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites)];
+const connectWriteProbe = async (run, sites, tls, atOldAddresses) => {
+	const members = [
+		...(0,gateway/* memberSites */.$f)({ members: atOldAddresses }, sites),
+		...(0,gateway/* memberSites */.$f)(run.inputs.desired, sites),
+	];
 	if (members.length === 0)
 		return undefined;
 	const first = (0,flags/* gatewayIsOff */.Im)(run.inputs.desired)
 		? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
-		: await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired));
+		: await startGatewayProbe(members, tls, writeProbeInterval(run.inputs.desired));
 	if (first.kind !== 'unusable')
-		return canaryOrReason(first);
+		return probeOrReason(first);
 	run.ci.info(`The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`);
-	return canaryOrReason(await startEtcdctlCanary(members));
+	return probeOrReason(await startEtcdctlProbe(members));
 };
-const startGatewayCanary = async (members, tls, everyMs) => {
+const startGatewayProbe = async (members, tls, everyMs) => {
 	if (!tls)
 		return {
 			kind: 'unusable',
@@ -9263,9 +9356,9 @@ const startGatewayCanary = async (members, tls, everyMs) => {
 			close: () => agent.destroy(),
 		};
 	});
-	return startCanary({ endpoints, everyMs });
+	return startWriteProbe({ endpoints, everyMs });
 };
-const startEtcdctlCanary = (members) => {
+const startEtcdctlProbe = (members) => {
 	const endpoints = members.map(({ member, site }) => {
 		const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS };
 		return {
@@ -9275,66 +9368,72 @@ const startEtcdctlCanary = (members) => {
 			close: () => { },
 		};
 	});
-	return startCanary({ endpoints, ...BY_ETCDCTL });
+	return startWriteProbe({ endpoints, ...BY_ETCDCTL });
 };
-const canaryOrReason = (start) => {
+const probeOrReason = (start) => {
 	if (start.kind === 'running')
-		return start.canary;
+		return start.writeProbe;
 	return start.kind === 'denied'
 		? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
 		: `No write probe, so the write gap is not measured: ${start.reason}`;
 };
 
-;// CONCATENATED MODULE: ./src/run/context/write-probe.ts
+;// CONCATENATED MODULE: ./src/run/context/rollout-probe.ts
 
 
 
 
 
-const write_probe_STOP_MS = 1200;
+const rollout_probe_STOP_MS = 1200;
 const phaseOfGap = (gap, spans) => {
 	const overlap = ({ from, to }) => Math.min(to, gap.to) - Math.max(from, gap.from);
 	const [span] = spans.filter((one) => overlap(one) > 0).sort((a, b) => overlap(b) - overlap(a));
 	return span && { member: span.member, phase: span.phase };
 };
-const startWriteProbe = async (run, { clusterId, full = [] }, { sites, tls, places, isEarly }) => {
+const startRolloutProbe = async (run, { clusterId, full = [] }, { sites, tls, places, isEarly }) => {
 	if (!run.inputs.desired.roll.canary || clusterId === '')
 		return undefined;
 	const start = full.length === 0
-		? await beginCanary(run, sites, tls, places)
+		? await connectWriteProbe(run, sites, tls, places)
 		: `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`;
 	if (typeof start === 'string') {
-		// The roll tries again, and gives the reason.
+		// The rolling restart tries again, and logs the reason then.
 		if (!isEarly)
 			run.ci.info(start);
 		return undefined;
 	}
-	const canary = start;
-	if (!canary)
+	const writeProbe = start;
+	if (!writeProbe)
 		return undefined;
 	const from = performance.now();
 	if (isEarly)
-		await canary.beginPreparation();
+		await writeProbe.beginPreparation();
 	let preparedAt = isEarly ? Infinity : from;
 	return {
-		canary,
+		writeProbe,
 		endPreparation: () => {
 			preparedAt = performance.now();
-			canary.endPreparation();
+			writeProbe.endPreparation();
 		},
 		stop: async (turns = []) => {
-			const stopping = canary.stop();
-			await ((0,abort/* mustHurry */.AA)(run.signal) ? (0,abort/* waitAtMost */._R)(stopping, write_probe_STOP_MS) : stopping);
-			const { longestMs, from: gapFrom, failed } = canary.gap();
+			const stopping = writeProbe.stop();
+			await ((0,abort/* mustHurry */.AA)(run.signal) ? (0,abort/* waitAtMost */._R)(stopping, rollout_probe_STOP_MS) : stopping);
+			const { longestMs, from: gapFrom, failed } = writeProbe.gap();
 			const during = phaseOfGap({ from: gapFrom, to: gapFrom + longestMs }, [
 				{ member: '', phase: 'preparation', from, to: preparedAt },
 				...(run.progress.phases ?? []),
 			]);
-			record(run, { longestMs, during, failed, unmeasuredMs: Math.ceil(canary.ignoredMs()), turns });
+			recordWriteGap(run, {
+				longestMs,
+				during,
+				failed,
+				unmeasuredMs: Math.ceil(writeProbe.ignoredMs()),
+				turns,
+			});
 		},
 	};
 };
-const record = ({ ci, inputs, progress }, gap) => {
+const recordWriteGap = ({ ci, inputs, progress }, gap) => {
 	const before = progress.writeGap;
 	const { longestMs, during } = before && before.longestMs > gap.longestMs ? before : gap;
 	progress.writeGap = {
@@ -9367,6 +9466,8 @@ const preparationProbe = (start) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/context/context.ts
+// Connects the stages and the engine to a run: builds their contexts, the SSH driver, the policy and the
+// listener.
 
 
 
@@ -9392,9 +9493,9 @@ const preparationProbe = (start) => {
 
 
 
-const rollListener = (run, canary, task) => {
-	let doing = '';
-	let turn = '';
+const rolloutListener = (run, writeProbe, task) => {
+	let activity = '';
+	let currentMember = '';
 	let spans = [];
 	let wasDown = false;
 	const turns = [];
@@ -9415,12 +9516,12 @@ const rollListener = (run, canary, task) => {
 			run.ci.info(line);
 	};
 	const switchTurn = (member) => {
-		if (member === turn)
+		if (member === currentMember)
 			return;
-		const gapMs = canary?.turn();
-		if (turn !== '')
-			endTurn(turn, gapMs);
-		turn = member;
+		const gapMs = writeProbe?.takeTurnGap();
+		if (currentMember !== '')
+			endTurn(currentMember, gapMs);
+		currentMember = member;
 		spans = [];
 	};
 	const listener = {
@@ -9428,18 +9529,18 @@ const rollListener = (run, canary, task) => {
 			switchTurn(member);
 			if (phase === 'restart')
 				wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === '';
-			doing = (0,phases/* describePhase */.$)({ member, phase });
+			activity = (0,phases/* describePhase */.$)({ member, phase });
 			run.live.clear();
-			run.live.set(doing);
+			run.live.set(activity);
 		},
-		waiting: (reason) => run.live.set(reason === '' ? doing : `${doing}: ${reason}`),
+		waiting: (reason) => run.live.set(reason === '' ? activity : `${activity}: ${reason}`),
 		ended: (span) => {
 			run.live.clear();
 			spans.push(span);
 			const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) };
 			run.progress.phases = [...(run.progress.phases ?? []), rounded];
 		},
-		looked: ({ members }) => {
+		observed: ({ members }) => {
 			run.progress.lastSeen = members.map(({ name, status, ready, activeState, subState }) => ({
 				member: name,
 				version: status?.version ?? '',
@@ -9451,7 +9552,7 @@ const rollListener = (run, canary, task) => {
 		defragmented: (sizes) => {
 			run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes];
 		},
-		leftOut: (text) => {
+		skipped: (text) => {
 			run.ci.warning(text);
 			run.progress.leftOut = [...(run.progress.leftOut ?? []), text];
 		},
@@ -9466,18 +9567,18 @@ const rollListener = (run, canary, task) => {
 	};
 };
 const context_POLL_MS = 100;
-const CANCEL_GRACE_MS = ending_cancel/* WIND_UP_MS */.Ym / 2;
+const CANCEL_GRACE_MS = ending_cancel/* SHUTDOWN_MS */.O0 / 2;
 const REPORT_MS = 1500;
-const CANCEL_DEADLINE_MS = ending_cancel/* WIND_UP_MS */.Ym - REPORT_MS;
-const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], prepared, }, task, engine, rules = ROLL_RULES) => {
+const CANCEL_DEADLINE_MS = ending_cancel/* SHUTDOWN_MS */.O0 - REPORT_MS;
+const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [], memberCas, requestMs, places = [], gone = [], prepared, }, task, engine, rules = DEFAULT_RULES) => {
 	const { desired } = run.inputs;
 	const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member));
 	const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, all);
 	const gateways = (0,gateway/* openGateways */.KZ)(desired, cleanupSites, tls);
 	const loopbacks = new Map(cleanupSites.map((site) => [site.member, (0,loopback/* keptLoopback */.cv)(site)]));
-	const probe = prepared ?? (await startWriteProbe(run, task, { sites: cleanupSites, tls, places }));
-	const canary = probe?.canary;
-	const recorder = rollListener(run, canary, task);
+	const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, places }));
+	const writeProbe = probe?.writeProbe;
+	const recorder = rolloutListener(run, writeProbe, task);
 	// An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
 	// which connects for each call.
 	let renewedMember = '';
@@ -9490,21 +9591,21 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
 			sites: cleanupSites,
 			gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
 			loopbackOf: (name) => loopbacks.get(name),
-			run: { url: run.place.runUrl, actor: run.place.actor },
+			run: { url: run.environment.runUrl, actor: run.environment.actor },
 			turns,
 			hook: (when, member) => runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
-			writeGap: () => canary?.limitedGap(),
-			lastWords: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
+			writeGap: () => writeProbe?.limitedGap(),
+			readExitReason: (site) => (0,why_it_failed/* showLastStart */._6)(run, site),
 			say: (line) => run.ci.info(line),
 		});
 		const swap = (member) => {
 			renewedMember = task.act === 'renew' ? member : '';
 			return driver.swap(member);
 		};
-		return await engine({ ...task, undone }, rollPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
+		return await engine({ ...task, undone }, rolloutPolicy(run), { ...driver, swap }, run.signal, rules, recorder.listener);
 	}
 	catch (error) {
-		if (error instanceof RollFailure && hookStepOf(task.act) === 'roll')
+		if (error instanceof RolloutFailure && hookStepOf(task.act) === 'roll')
 			run.progress.roll = error.result;
 		throw error;
 	}
@@ -9516,7 +9617,7 @@ const runEngine = async (run, { observed, turns, cleanupSites: all, undone = [],
 		await probe?.stop(turnGaps);
 	}
 };
-const rollPolicy = ({ inputs: { desired }, signal }) => ({
+const rolloutPolicy = ({ inputs: { desired }, signal }) => ({
 	timeoutMs: desired.health.timeoutMs,
 	soakMs: desired.roll.soakMs,
 	maxWriteGapMs: desired.roll.maxWriteGapMs,
@@ -9538,18 +9639,18 @@ const plannedUnit = ({ units }, { name }) => {
 		throw new Error(`no unit was planned for ${name}`);
 	return unit;
 };
-const createStageContext = ({ ci, progress, place, inputs, live, signal, startedAt, part }, hosts) => ({
+const createStageContext = ({ ci, progress, environment, inputs, live, signal, startedAt, group }, hosts) => ({
 	...hosts,
 	desired: inputs.desired,
 	live,
 	signal,
 	startedAt,
-	part,
+	group,
 	say: (line) => ci.info(line),
 	debug: (line) => ci.debug(line),
 	notice: (text) => ci.notice(text),
 	warn: (message) => ci.warning(message),
-	audit: ({ member, site }, what) => (0,service/* writeAuditEntry */.v3)(site, { what, run: place.runUrl, actor: place.actor }).catch((error) => ci.info(`${member.name}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`)),
+	audit: ({ member, site }, what) => (0,host_service/* writeAuditEntry */.v3)(site, { what, run: environment.runUrl, actor: environment.actor }).catch((error) => ci.info(`${member.name}: could not write the audit line to its journal: ${(0,src_failure/* errorSentence */.O8)(error)}`)),
 	markChanged: (stage) => {
 		progress.changed = true;
 		progress.begunStages = [...(progress.begunStages ?? []), stage];
@@ -9557,9 +9658,9 @@ const createStageContext = ({ ci, progress, place, inputs, live, signal, started
 });
 const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, untouched: unchangedState }) => {
 	const { progress, inputs } = run;
-	// The observed process says nothing about a member that this step has restarted or set up again.
+	// The observed address is outdated for a member that this step has restarted or set up again.
 	const restarted = new Set();
-	const placeOf = (member) => {
+	const locate = (member) => {
 		const host = observed.hosts.find((candidate) => candidate.member === member.name);
 		return host && !restarted.has(member.name) ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member;
 	};
@@ -9576,18 +9677,23 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
 		return {
 			...known,
 			get currentMember() {
-				return placeOf(member);
+				return locate(member);
 			},
 		};
 	});
-	const oldPlaces = (members) => members.filter((member) => placeOf(member) !== member).map(placeOf);
+	const atOldAddresses = (members) => members.filter((member) => locate(member) !== member).map(locate);
 	const preparation = preparationProbe(async () => {
 		const { members } = inputs.desired;
 		const joining = (0,stage/* membersIn */.Jp)(plan.stages, 'join');
 		const serving = cleanupSites.filter(({ member }) => !joining.includes(member));
 		const tls = await (0,client_tls/* clientTls */.lR)(run, memberCas, cleanupSites);
-		const task = rollTask({ desired: inputs.desired, observed, plan });
-		return startWriteProbe(run, task, { sites: serving, tls, places: oldPlaces(members), isEarly: true });
+		const task = rollingRestartTask({ desired: inputs.desired, observed, plan });
+		return startRolloutProbe(run, task, {
+			sites: serving,
+			tls,
+			places: atOldAddresses(members),
+			isEarly: true,
+		});
 	});
 	return {
 		...createStageContext(run, { observed, hosts, cleanupSites }),
@@ -9597,26 +9703,26 @@ const createApplyContext = (run, plan, { observed, sites, cleanupSites, undone, 
 		unchangedState,
 		materials: makeMaterials(run),
 		restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
-		seal: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
-		runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
-			const narrowed = (0,run_run/* runFor */.PJ)(run, { ...inputs.desired, members });
-			const places = oldPlaces(members);
+		encrypt: (plain) => (0,runner_files/* encryptStream */.UO)(inputs.desired.snapshot.encryptTo, plain),
+		runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
+			const narrowed = (0,run_run/* withDesired */.Be)(run, { ...inputs.desired, members });
+			const places = atOldAddresses(members);
 			const prepared = preparation.handOver();
 			const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] });
 			return runEngine(narrowed, { observed, turns, cleanupSites, undone, memberCas, requestMs, places, gone, prepared }, task, engine, rules);
 		},
-		keep: {
+		record: {
 			snapshot: (taken) => {
 				progress.snapshot = taken;
 			},
-			rolled: (result) => {
+			rollout: (result) => {
 				progress.roll = result;
 				for (const name of result.rolled)
 					restarted.add(name);
 			},
 			joining: (members) => members.forEach((name) => restarted.add(name)),
 			downtime: (ms) => void (progress.downtimeMs = ms),
-			putBack: (members) => void undone.push(...members),
+			rolledBack: (members) => void undone.push(...members),
 		},
 	};
 };
@@ -9917,7 +10023,7 @@ var search = __webpack_require__(47434);
 
 
 
-const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, startedAt }, sessions, folders = []) => {
+const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, startedAt }, sessions, dataDirs = []) => {
 	const warn = (error) => {
 		signal.throwIfAborted();
 		ci.warning((0,src_failure/* errorSentence */.O8)(error));
@@ -9939,10 +10045,10 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined;
 		const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName);
 		const own = choice.kind === 'found' ? choice.etcds[index] : named;
-		const { serviceName, foreign, ...places } = oldDataLocations(desired.layout, own, all);
-		const listed = await oldDataOn(session, { serviceName, folders: [...places.folders, ...folders] });
+		const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all);
+		const listed = await oldDataOn(session, { serviceName, folders: [...locations.folders, ...dataDirs] });
 		const found = listed.map((one) => foreign.includes((0,old_data/* formerPath */.n2)(one.path)) ? { ...one, isShared: true } : one);
-		// Only the service whose lock a run holds may lose data.
+		// Only old data of the service that the run has locked may be deleted.
 		const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName);
 		return { member: session.member, serviceName, isLocked, found };
 	});
@@ -9954,13 +10060,13 @@ const findOldData = async ({ ci, inputs: { desired, givenPlaces }, signal, start
 		now: startedAt.toISOString(),
 	};
 };
-const withGivenDirectories = (found, asked) => ({
+const withGivenDirectories = (found, requested) => ({
 	...found,
-	layout: { ...asked.layout, serviceName: found.layout.serviceName },
+	layout: { ...requested.layout, serviceName: found.layout.serviceName },
 });
 
 // EXTERNAL MODULE: ./src/run/observation.ts
-var observation = __webpack_require__(14975);
+var run_observation = __webpack_require__(14975);
 // EXTERNAL MODULE: ./src/run/sessions.ts + 1 modules
 var run_sessions = __webpack_require__(62853);
 // EXTERNAL MODULE: external "node:fs"
@@ -10478,7 +10584,7 @@ var expected_plan = __webpack_require__(12346);
 
 
 
-const showPlan = (run, observed, plan) => run.part('Plan', () => {
+const showPlan = (run, observed, plan) => run.group('Plan', () => {
 	const { desired } = run.inputs;
 	const target = { ...desired, waypoints: [], isFinal: true };
 	const digest = (0,decide/* publishPlan */.JL)(run, observed, { plan, target, logLines: [] });
@@ -10526,14 +10632,14 @@ var runner_tools = __webpack_require__(63840);
 const backupFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
 	const { mode, snapshot } = run.inputs.desired;
 	const readSnapshot = await (0,runner_tools/* findSnapshotReader */.n)(run);
-	const seen = await run.part('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
+	const seen = await run.group('Inspect the endpoints', () => (0,abort/* untilAborted */.Eu)(observeEndpoints(run, tools.etcdctl), run.signal));
 	const observed = { hosts: [], links: [], cluster: seen.cluster };
 	await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download));
 	const source = sourceEndpoint(seen);
-	await run.part('Check the space on this machine', () => requireSpaceFor(run, tools.folder, source.dbSize));
+	await run.group('Check the space on this machine', () => requireSpaceFor(run, tools.tempDir, source.dbSize));
 	if (mode === 'plan')
 		return;
-	await run.part('Take the snapshot', () => withNamelessTarget(tools.folder, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
+	await run.group('Take the snapshot', () => withUnlinkedFile(tools.tempDir, (path) => streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source)));
 });
 const observeEndpoints = async ({ inputs: { desired } }, run) => {
 	const probe = { endpoints: desired.endpoints.map((endpoint) => ({ endpoint, name: '' })), from: [run] };
@@ -10542,7 +10648,7 @@ const observeEndpoints = async ({ inputs: { desired } }, run) => {
 	const { endpoint } = sourceEndpoint(first) ?? {};
 	if (endpoint === undefined || first.cluster.clusterId === '')
 		return first;
-	const denial = await (0,observe_ask/* probeRootAccess */.z6)(run, endpoint);
+	const denial = await (0,ask/* probeRootAccess */.z6)(run, endpoint);
 	if (denial !== undefined)
 		return { ...first, denial };
 	const { divergence } = await (0,observe_data/* compareData */.E5)((0,health_probe/* comparableMembers */.Y7)(answers), (0,health_probe/* dataQueries */.jG)(probe, answers));
@@ -10562,20 +10668,20 @@ const observeEndpoints = async ({ inputs: { desired } }, run) => {
 };
 const dataSourceAt = (run, { name, endpoint }) => ({
 	name,
-	status: () => (0,observe_ask/* askEndpoint */.Nn)({ run, access: { endpoint } }, observe_ask/* STATUS */.XQ),
-	hash: (revision, { dbSize }) => (0,observe_ask/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
+	status: () => (0,ask/* askEndpoint */.Nn)({ run, access: { endpoint } }, ask/* STATUS */.XQ),
+	hash: (revision, { dbSize }) => (0,ask/* runAndParse */._P)(run, (0,api_etcdctl/* endpointHashKv */.jd)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForDatabase */.eH)(dbSize) }, revision), (result) => (0,replies/* hashKvAnswer */.qj)(result, endpoint)),
 });
 const NO_FILE = 'no member was touched, and no file was left on this machine';
-const requireSpaceFor = (run, folder, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(folder, size).catch((cause) => {
+const requireSpaceFor = (run, dir, size) => (0,host_snapshot/* requireRunnerSpace */.MB)(dir, size).catch((cause) => {
 	throw new src_failure/* Failure */.HR({
 		what: 'no snapshot can be taken',
 		why: (0,src_failure/* errorClause */.Y7)(cause),
 		state: NO_FILE,
-		next: `free some space in ${run.place.tempDir}`,
+		next: `free some space in ${run.environment.tempDir}`,
 	});
 });
-const withNamelessTarget = async (folder, work) => {
-	const path = (0,external_node_path_.join)(folder, 'snapshot.db');
+const withUnlinkedFile = async (dir, work) => {
+	const path = (0,external_node_path_.join)(dir, 'snapshot.db');
 	const file = await (0,external_node_fs_promises_.open)(path, 'wx+', 0o600);
 	try {
 		await (0,external_node_fs_promises_.unlink)(path);
@@ -10589,20 +10695,20 @@ const withNamelessTarget = async (folder, work) => {
 const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, source: compared }, source) => {
 	const { name, endpoint, dbSize, version } = source;
 	const fail = (what, why, step = src_failure/* RETRY */.p6) => new src_failure/* Failure */.HR({ what, where: name, why, state: NO_FILE, ...step });
-	const valueOf = async (what, asked) => {
-		const answer = await (0,abort/* untilAborted */.Eu)(asked, run.signal);
+	const valueOrThrow = async (what, pending) => {
+		const answer = await (0,abort/* untilAborted */.Eu)(pending, run.signal);
 		if (answer.ok)
 			return answer.value;
 		const failure = fail(what, (0,snapshots/* withoutQuotedRecord */.gy)(answer.reason), (0,status_answers/* stepOnAuthenticationError */.e2)(answer.reason));
 		throw (0,snapshots/* isDamagedSnapshotError */.M2)(answer.reason)
-			? failure.withFacts({ next: DAMAGED_NEXT, kinds: [DAMAGED] })
+			? failure.withFacts({ next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] })
 			: failure;
 	};
 	run.live.set(`receiving the snapshot of ${name}, whose database has ${(0,format/* formatByteProgress */.d9)(dbSize, undefined)}`);
 	const save = (0,api_etcdctl/* snapshotSave */.ol)({ endpoint, commandTimeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(dbSize, MIN_SAVE_RATE) }, path);
-	await valueOf('cannot save a snapshot', (0,observe_ask/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
+	await valueOrThrow('cannot save a snapshot', (0,ask/* runAndParse */._P)(etcdctl, save, (result) => (0,replies/* toAnswer */.Gl)(result, String)));
 	const witness = dataSourceAt(etcdctl, source);
-	const after = await valueOf(NOT_COMPARED, witness.status());
+	const after = await valueOrThrow(NOT_COMPARED, witness.status());
 	if (after.memberId !== source.memberId)
 		throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
 			next: "list each member's own URL in endpoints",
@@ -10617,11 +10723,11 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 		throw fail('cannot verify the snapshot on this machine', mismatch, {
 			next: 'set hosts instead of endpoints',
 		});
-	const { revision } = await valueOf('the snapshot cannot be read back', (0,observe_ask/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
-	const age = await judgeSnapshotRevision(revision, {
+	const { revision } = await valueOrThrow('the snapshot cannot be read back', (0,ask/* runAndParse */._P)(readSnapshot, (0,storage_data/* snapshotStatus */.xL)(version, path), (result) => (0,replies/* toAnswer */.Gl)(result, storage_data/* parseSnapshotStatus */.C7)));
+	const age = await checkSnapshotRevision(revision, {
 		before: cluster.statuses.find(({ member }) => member === name).revision,
 		after: after.revision,
-		compacted: async () => (await valueOf(NOT_COMPARED, witness.hash(observe_ask/* NEWEST */.RX, after))).compactRevision,
+		compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(ask/* NEWEST */.RX, after))).compactRevision,
 	});
 	if (typeof age === 'object')
 		throw fail('the snapshot does not match the data of its member', age.wrong);
@@ -10651,7 +10757,7 @@ const streamSnapshot = async (run, { etcdctl, readSnapshot, path }, { cluster, s
 	run.ci.info(`snapshot of ${name}: ${facts.size} bytes`);
 	if (comparedWith.length > 0)
 		run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`);
-	// A cluster of one member can never do better, so it is not warned each time.
+	// A single member has nothing to be compared with, so it gets no warning.
 	for (const clause of unchecked)
 		run.ci[cluster.members.length > 1 ? 'warning' : 'info'](`snapshot of ${name}: ${clause}`);
 };
@@ -10659,15 +10765,15 @@ const NOT_COMPARED = 'cannot check the snapshot against the data of its member';
 const NO_TEST_RESTORE = 'no test restore showed that etcd can read it (that needs hosts)';
 const storeSnapshot = async ({ inputs: { desired }, ci, live, signal }, path, { name, sha256, size }) => {
 	const { download, encryptTo } = desired.snapshot;
-	const isSealed = encryptTo.length > 0;
-	const to = (0,external_node_path_.join)(download, `${name}${isSealed ? '.age' : ''}`);
+	const isEncrypted = encryptTo.length > 0;
+	const to = (0,external_node_path_.join)(download, `${name}${isEncrypted ? '.age' : ''}`);
 	try {
 		await (0,external_node_fs_promises_.mkdir)(download, { recursive: true });
 		return await (0,host_snapshot/* storeOnRunner */.Vm)({
 			to,
 			sha256,
 			size,
-			seal: isSealed ? (plain) => (0,runner_files/* encryptStream */.UO)(encryptTo, plain) : undefined,
+			seal: isEncrypted ? (plain) => (0,runner_files/* encryptStream */.UO)(encryptTo, plain) : undefined,
 			warn: (message) => ci.warning(message),
 			onProgress: (bytes) => live.set(`writing ${to}: ${(0,format/* formatByteProgress */.d9)(bytes, size)}`),
 		}, 
@@ -10699,19 +10805,19 @@ var backup_snapshots = __webpack_require__(38941);
 
 
 
-const decideBackup = async (asked, run, sites) => {
+const decideBackup = async (initialRun, run, sites) => {
 	const { members, snapshot, ...desired } = run.inputs.desired;
 	const reached = members.filter(({ name }) => sites.some(({ member }) => member === name));
 	// The input `snapshot` only applies to changes. A backup always takes one.
 	const always = { ...snapshot, when: 'always' };
-	const seen = await (0,observation/* observeHosts */.Aq)((0,run_run/* runFor */.PJ)(run, { ...desired, members: reached, snapshot: always }), sites);
-	return run.part('Plan', async () => {
+	const seen = await (0,run_observation/* observeHosts */.Aq)((0,run_run/* withDesired */.Be)(run, { ...desired, members: reached, snapshot: always }), sites);
+	return run.group('Plan', async () => {
 		const [compared, listing, oldData] = await Promise.all([
 			withSourceCompared(run, sites, seen),
 			(0,backup_snapshots/* snapshotsForPlan */.al)(run, sites),
 			desired.removeOldDataMs === undefined
 				? undefined
-				: findOldData((0,run_run/* runFor */.PJ)(run, withGivenDirectories(run.inputs.desired, asked.inputs.desired)), sites),
+				: findOldData((0,run_run/* withDesired */.Be)(run, withGivenDirectories(run.inputs.desired, initialRun.inputs.desired)), sites),
 		]);
 		const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) };
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(run, observed) };
@@ -10740,15 +10846,15 @@ const withSourceCompared = async (run, sites, observed) => {
 	const members = (0,backup/* agreeingMajority */.I_)(diverged);
 	return { ...observed, cluster: diverged, ...(members && { source: { kind: 'same', members } }) };
 };
-const showBackupPlan = (asked) => asked.inputs.desired.endpoints.length > 0
-	? backupFromRunner(asked)
-	: (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites) => void (await decideBackup(asked, run, sites)));
-const backup_backup = (asked) => asked.inputs.desired.endpoints.length > 0
-	? backupFromRunner(asked)
-	: (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
-		const { observed, plan } = await decideBackup(asked, run, sites);
+const showBackupPlan = (initialRun) => initialRun.inputs.desired.endpoints.length > 0
+	? backupFromRunner(initialRun)
+	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites) => void (await decideBackup(initialRun, run, sites)));
+const backup_backup = (initialRun) => initialRun.inputs.desired.endpoints.length > 0
+	? backupFromRunner(initialRun)
+	: (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
+		const { observed, plan } = await decideBackup(initialRun, run, sites);
 		const hosts = { observed, sites, cleanupSites, undone: [], untouched: src_failure/* NOTHING_CHANGED */.Dh };
-		await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts));
+		await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts));
 	});
 
 // EXTERNAL MODULE: ./src/report/snapshots.ts
@@ -10759,10 +10865,10 @@ var report_snapshots = __webpack_require__(59171);
 
 
 const listSnapshotsAndOldData = (run) => (0,run_sessions/* withReachable */.kB)(run, async (sessions) => {
-	const found = await run.part('List the snapshots', () => (0,backup_snapshots/* collectSnapshots */.Iq)(run, (0,backup_snapshots/* startSnapshotLists */.Al)(run, sessions)));
+	const found = await run.group('List the snapshots', () => (0,backup_snapshots/* collectSnapshots */.Iq)(run, (0,backup_snapshots/* startSnapshotLists */.Al)(run, sessions)));
 	for (const line of (0,report_snapshots/* snapshotLines */.kR)(found))
 		run.ci.info(line);
-	const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions));
+	const { found: oldData } = await run.group('List the old data', () => findOldData(run, sessions));
 	run.progress.oldData = oldData;
 	for (const line of (0,report_snapshots/* oldDataLines */.HH)(oldData))
 		run.ci.info(line);
@@ -10773,7 +10879,7 @@ var deploy_credentials = __webpack_require__(82759);
 ;// CONCATENATED MODULE: ./src/run/deploy/sandbox.ts
 
 
-const rateSandboxes = async ({ ci, progress }, stages, sites, work) => {
+const withSandboxRatings = async ({ ci, progress }, stages, sites, work) => {
 	const isRated = ({ member }) => (0,stage/* membersInNewLayout */.XL)(stages).includes(member);
 	const rated = sites.before.filter(isRated);
 	if (rated.length === 0)
@@ -10801,8 +10907,8 @@ const applyStep = async (run, step) => {
 	const credentials = await (0,deploy_credentials/* credentialsFor */.O)(run, stages, hosts.untouched);
 	const context = { ...createApplyContext(run, plan, hosts), verify, credentials };
 	await removeAbandonedFiles(context);
-	await signAhead(run, stages, context);
-	await rateSandboxes(run, stages, { before: sitesBefore, after: hosts.sites }, () => carryOut(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
+	await signCertificatesInAdvance(run, stages, context);
+	await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () => applyStages(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context));
 };
 
 // EXTERNAL MODULE: ./src/etcd/unit/unit.ts
@@ -10828,19 +10934,19 @@ var locate_sites = __webpack_require__(33680);
 
 
 
-const destroy_destroy = (asked) => {
-	const { leaving = [], ...given } = asked.inputs.desired;
-	const run = (0,run_run/* runFor */.PJ)(asked, { ...given, members: [...given.members, ...leaving] });
+const destroy_destroy = (initialRun) => {
+	const { leaving = [], ...given } = initialRun.inputs.desired;
+	const run = (0,run_run/* withDesired */.Be)(initialRun, { ...given, members: [...given.members, ...leaving] });
 	return (0,run_sessions/* withSessions */.sH)(run, async (sessions, cleanupSessions) => {
-		const homes = await findMembersToDestroy(run, sessions);
-		const work = () => planAndDestroy(run, homes, { sessions, cleanupSessions });
-		const locks = homes.map(({ session, home: { serviceName } }) => ({ session, serviceName }));
+		const located = await findMembersToDestroy(run, sessions);
+		const work = () => planAndDestroy(run, located, { sessions, cleanupSessions });
+		const locks = located.map(({ session, home: { serviceName } }) => ({ session, serviceName }));
 		return given.mode === 'plan' ? work() : (0,run_sessions/* withLocks */.X6)(run, locks, work);
 	});
 };
 const findMembersToDestroy = async (run, sessions) => {
 	const { desired, givenPlaces } = run.inputs;
-	const hosts = await run.part('Find the members', () => Promise.all(sessions.map(async (session, index) => {
+	const hosts = await run.group('Find the members', () => Promise.all(sessions.map(async (session, index) => {
 		const { member, etcds, destroyed } = await (0,search/* searchHost */.r0)(session, desired.members[index], {
 			withDestroyed: true,
 		});
@@ -10851,22 +10957,22 @@ const findMembersToDestroy = async (run, sessions) => {
 	const choice = (0,places/* chooseCluster */.mV)(hosts, givenPlaces, 'running or stopped');
 	if (choice.kind !== 'found')
 		throw (0,search/* failureBeforeAnyChange */.IZ)(choice.facts);
-	const found = sessions.flatMap((session, index) => {
+	const matches = sessions.flatMap((session, index) => {
 		const etcd = choice.etcds[index];
 		return etcd
 			? { session, home: serviceAndDirectoriesOf(session.member, etcd), etcds: hosts[index].etcds }
 			: [];
 	});
-	const findings = found.flatMap(({ home }) => ('problem' in home ? home : []));
+	const findings = matches.flatMap(({ home }) => ('problem' in home ? home : []));
 	if (findings.length > 0)
 		await showPlan(run, NOTHING_OBSERVED, (0,blocked/* blocked */.Z5)(CANNOT_DESTROY, { findings }));
-	const homes = found.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) });
-	for (const { session, home } of homes)
+	const located = matches.flatMap(({ session, home, etcds }) => 'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) });
+	for (const { session, home } of located)
 		if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
 			run.ci.warning((0,message/* ofMember */.mB)(session.member, `data-dir is not used, because its service has ${home.dataDir}`));
-	return homes;
+	return located;
 };
-const inspectMemberToDestroy = async ({ session, home, sharers }) => {
+const inspectMemberToDestroy = async ({ session, home, sharers, }) => {
 	const { unitText, logHead, pages, ...state } = await (0,destroy/* inspectServiceAndData */.v_)(session, home);
 	const { clusterId = '', memberId = '' } = (0,wal/* walIdentity */.h8)(logHead) ?? {};
 	const { members } = (0,database/* knownMembers */.ZR)(pages, memberId);
@@ -10881,16 +10987,16 @@ const inspectMemberToDestroy = async ({ session, home, sharers }) => {
 		members,
 	};
 };
-const planAndDestroy = async (run, homes, opened) => {
+const planAndDestroy = async (run, located, opened) => {
 	const { desired } = run.inputs;
-	const found = await run.part('Inspect the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)));
+	const found = await run.group('Inspect the hosts', () => Promise.all(located.map(inspectMemberToDestroy)));
 	const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found));
 	if (desired.mode === 'plan')
 		return;
 	const { sites } = (0,locate_sites/* locatedByInputs */.r1)(desired, opened.sessions);
 	const cleanupSites = (0,locate_sites/* overSessions */.ok)(sites, opened.cleanupSessions);
 	const hosts = desired.members.map((member, index) => ({ member, site: sites[index] }));
-	await carryOut('destroy', plan.stages, createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }));
+	await applyStages('destroy', plan.stages, createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }));
 	if (desired.destroy?.removeData) {
 		const left = await findOldData(run, opened.sessions);
 		run.progress.oldData = left.found.filter(({ isShared }) => !isShared);
@@ -11363,7 +11469,7 @@ const guardDiagnosis = async ({ inputs: { desired } }, sites) => {
 };
 const checkOnce = (run, sites) => {
 	const { desired } = run.inputs;
-	const withoutWaiting = (0,run_run/* runFor */.PJ)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } });
+	const withoutWaiting = (0,run_run/* withDesired */.Be)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } });
 	return (0,check/* assessHealth */.XH)(withoutWaiting, (0,host_collector/* hostCollector */.k)(run, sites, WINDOW_MS));
 };
 const examineMembers = async (run, sites, signals) => {
@@ -11393,7 +11499,7 @@ const alarmsSeenByCheck = ({ verdict, signals }) => [
 	...(signals.answers?.endpoints ?? []).flatMap(({ status }) => status.ok ? (0,status_alarms/* parseAlarms */.ci)(status.value.errors) : []),
 ].map(({ alarm }) => alarm);
 const longestWindowMs = ({ members = [] }) => Math.max(WINDOW_MS, ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)));
-const SOURCES = [
+const ROLE_PREFERENCE = [
 	'follower',
 	'leader',
 	'running',
@@ -11405,7 +11511,7 @@ const SOURCES = [
 const readOneDatabase = async (run, sites, members) => {
 	const reasons = [];
 	const syncMs = ({ speed }) => speed?.logSyncs.window.medianMs ?? 0;
-	const ranked = members.toSorted((a, b) => SOURCES.indexOf(a.role) - SOURCES.indexOf(b.role) || syncMs(a) - syncMs(b));
+	const ranked = members.toSorted((a, b) => ROLE_PREFERENCE.indexOf(a.role) - ROLE_PREFERENCE.indexOf(b.role) || syncMs(a) - syncMs(b));
 	for (const member of ranked) {
 		const site = sites.find((one) => one.member === member.name && (0,host_site/* dataDirAt */.Nk)(one) !== '');
 		if (site === undefined)
@@ -11425,12 +11531,12 @@ const readOneDatabase = async (run, sites, members) => {
 	}
 	return { unchecked: [`what fills the database: ${reasons.join('; ') || 'no data directory is known'}`] };
 };
-const diagnose = (asked) => (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites) => {
+const diagnose = (initialRun) => (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites) => {
 	const unverified = await guardDiagnosis(run, sites);
-	// The database comes second, so that its reading is not in the members' figures.
-	const health = await run.part(`Watch the members for ${(0,format/* formatAge */.nV)(WINDOW_MS)}`, () => checkOnce(run, sites));
+	// The database is read afterwards, so that reading it does not distort the members' measurements.
+	const health = await run.group(`Watch the members for ${(0,format/* formatAge */.nV)(WINDOW_MS)}`, () => checkOnce(run, sites));
 	const members = await examineMembers(run, sites, health.signals);
-	const { database, unchecked } = await run.part('Measure the keys', () => readOneDatabase(run, sites, members));
+	const { database, unchecked } = await run.group('Measure the keys', () => readOneDatabase(run, sites, members));
 	if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {
 		const { each, problems } = (0,src_failure/* listOfProblems */.wV)(members.map(({ name, why }) => ({ where: name, what: why || 'its service is not active' })));
 		throw new src_failure/* Failure */.HR({
@@ -11478,51 +11584,51 @@ var for_changes = __webpack_require__(38470);
 
 const ownBootId = () => (0,external_node_fs_promises_.readFile)('/proc/sys/kernel/random/boot_id', 'utf8').then((text) => text.trim(), () => '');
 const withBootFacts = async (operation, { run, sites, observed }) => {
-	const own = await ownBootId();
+	const runnerBootId = await ownBootId();
 	const boots = sites.map(async (site) => {
 		const paths = (0,start_obstacles/* pathsNeededToStart */.H)(run.inputs.desired, (0,state_hosts/* hostOf */.w4)(observed, { name: site.member }));
 		const facts = await readBootFacts(site, operation, paths);
-		return facts.bootId === own ? { ...facts, runsAction: true } : facts;
+		return facts.bootId === runnerBootId ? { ...facts, runsAction: true } : facts;
 	});
 	return { ...observed, boots: await Promise.all(boots) };
 };
 const locksOfOtherEtcds = ({ run, sites, observed }) => sites.flatMap((session) => (0,neighbours/* otherEtcdUnits */.Ew)((0,state_hosts/* hostOf */.w4)(observed, { name: session.member }))
 	.map((unit) => ({ session, serviceName: unit.slice(0, -'.service'.length) }))
 	.filter(({ serviceName }) => [...run.locks].every((held) => held.target !== session.target || held.serviceName !== serviceName)));
-const restartOrReboot = (operation) => (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
+const restart_restartOrReboot = (operation) => (initialRun) => (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
 	const seen = await observe();
 	const { sites, cleanupSites } = seen;
-	const { observed, plan, target } = await asked.part('Plan', async () => {
+	const { observed, plan, target } = await initialRun.group('Plan', async () => {
 		const observed = await withBootFacts(operation, seen);
 		return { observed, ...(0,decide/* decideNextStep */.Ay)(seen.run, observed) };
 	});
 	if (target.mode === 'plan')
 		return;
-	const run = (0,run_run/* runFor */.PJ)(seen.run, target);
-	const end = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
+	const run = (0,run_run/* withDesired */.Be)(seen.run, target);
+	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 	const hosts = { observed, sites, cleanupSites, undone: [], untouched: src_failure/* NOTHING_CHANGED */.Dh };
-	const find = (0,for_changes/* newMemberFinder */.P)(asked, sites);
+	const find = (0,for_changes/* newMemberFinder */.P)(initialRun, sites);
 	const observeAgain = async () => {
 		const { desired, ...found } = await find();
 		return {
 			desired,
-			observed: await withBootFacts(operation, { ...found, run: (0,run_run/* runFor */.PJ)(asked, desired) }),
+			observed: await withBootFacts(operation, { ...found, run: (0,run_run/* withDesired */.Be)(initialRun, desired) }),
 		};
 	};
 	const context = {
 		...createApplyContext(run, plan, hosts),
-		verify: end.verify,
+		verify: checks.verify,
 		operation,
 		locks: run.locks,
-		caller: { run: run.place.runUrl, actor: run.place.actor },
+		caller: { run: run.environment.runUrl, actor: run.environment.actor },
 		observeAgain,
 	};
-	const further = (0,stage/* membersIn */.Jp)(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : [];
-	await (0,run_sessions/* withLocks */.X6)(run, further, () => carryOut(operation, plan.stages, context));
-	await end.close();
+	const otherLocks = (0,stage/* membersIn */.Jp)(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : [];
+	await (0,run_sessions/* withLocks */.X6)(run, otherLocks, () => applyStages(operation, plan.stages, context));
+	await checks.close();
 });
-const restart = restartOrReboot('restart');
-const reboot = restartOrReboot('reboot');
+const restart = restart_restartOrReboot('restart');
+const reboot = restart_restartOrReboot('reboot');
 
 // EXTERNAL MODULE: ./src/cluster/keys/prefixes.ts
 var keys_prefixes = __webpack_require__(53935);
@@ -11820,6 +11926,7 @@ const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
 };
 
 ;// CONCATENATED MODULE: ./src/run/restore/scratch.ts
+// Opens a snapshot in a scratch member: a temporary etcd on a host, outside the cluster.
 
 
 
@@ -11827,21 +11934,21 @@ const chooseBinariesForSnapshot = ({ release }, observed, member, snapshot) => {
 
 
 const scratch_MIN_UPLOAD_RATE = 50_000;
-const withScratchMember = async (run, site, { programs, ...snapshot }, work) => {
+const withScratchMember = async (run, site, { binaries, ...snapshot }, work) => {
 	const materials = makeMaterials(run);
 	const pair = await materials.scratchPair();
 	const open = (toolkit) => (0,scratch_member/* withScratchEtcd */.De)(site, { ...snapshot, toolkit, pair }, async (etcd) => work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }));
 	const { binDir } = site.layout;
-	if (programs === 'installed')
-		return open(installedToolkit(site));
-	if ('folder' in programs)
-		return open((0,scratch_member/* toolkitIn */.eN)(programs.folder));
-	const { machine, version } = programs;
+	if (binaries === 'installed')
+		return open(installedClientTools(site));
+	if ('folder' in binaries)
+		return open((0,scratch_member/* toolkitIn */.eN)(binaries.folder));
+	const { machine, version } = binaries;
 	const { path: archive, ...facts } = await materials.archiveFor(machine, version);
 	const release = { ...facts, archive, binDir, version, timeoutMs: (0,cluster_sizes/* timeForBytes */.iR)(facts.size, scratch_MIN_UPLOAD_RATE) };
 	return (0,scratch_member/* withScratchRelease */.sI)(site, release, (folder) => open((0,scratch_member/* toolkitIn */.eN)(folder)));
 };
-const installedToolkit = (site) => {
+const installedClientTools = (site) => {
 	const toolkit = site.discovery?.toolkit ?? (0,scratch_member/* toolkitIn */.eN)(site.layout.binDir);
 	if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '')
 		return toolkit;
@@ -11897,8 +12004,8 @@ const namedHost = ({ inputs }, sessions, given) => {
 	});
 };
 const findInOldData = async (run, sessions, wanted) => {
-	const beside = wanted.folder.startsWith('/') ? [(0,old_data/* formerPath */.n2)(wanted.folder)] : [];
-	const { chosen, others } = (0,data_old_data/* chooseOldData */.J)((await findOldData(run, sessions, beside)).found, wanted);
+	const dataDirs = wanted.folder.startsWith('/') ? [(0,old_data/* formerPath */.n2)(wanted.folder)] : [];
+	const { chosen, others } = (0,data_old_data/* chooseOldData */.J)((await findOldData(run, sessions, dataDirs)).found, wanted);
 	const { name, member, clusterId, revision, time, size } = chosen;
 	for (const other of others)
 		run.ci.info(`${other.member}:${other.path} has revision ${other.revision}, and got no further`);
@@ -11985,15 +12092,15 @@ const requireSameByteOrder = (snapshot, { machines = [] }) => {
 	if (why)
 		throw unusableSnapshotFailure(snapshot.path, { why, next });
 };
-const sourceOnRunner = async (run, asked, given) => {
+const sourceOnRunner = async (run, request, given) => {
 	const path = await findSnapshotFile(given);
 	const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal };
 	const { name, facts, read } = await openSnapshotFile(file);
-	const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, asked);
+	const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request);
 	return makeSnapshotSource(snapshot, read, run.live);
 };
 const peerUrlsInSnapshot = ({ pages }) => (0,database/* knownMembers */.ZR)(pages, '').rows.flatMap(({ peerUrls }) => peerUrls);
-const sourceInSnapshotDir = async (run, asked, sessions, wanted, { clusterId, destroyedId, own }) => {
+const sourceInSnapshotDir = async (run, request, sessions, wanted, { clusterId, destroyedId, own }) => {
 	const files = (await Promise.all(sessions.map((session) => (0,backup_snapshots/* storedSnapshotsOn */.Cv)(session, wanted.dir)))).flat();
 	const holderOf = (file) => sessions.find(({ member }) => member === file.member);
 	const stored = (0,choose_snapshot/* chooseSnapshot */.Ip)(files, wanted);
@@ -12002,32 +12109,32 @@ const sourceInSnapshotDir = async (run, asked, sessions, wanted, { clusterId, de
 	if (own && wanted.from.kind !== 'name') {
 		if (![clusterId, destroyedId].includes(stored.clusterId))
 			(0,choose_snapshot/* refuseSnapshotOfNeighbour */.j8)(stored, peerUrlsInSnapshot(facts), own);
-		// The hosts remember a destroy also after another cluster has run there, and lost its data.
+		// The hosts keep their record of a destroy even after another cluster has run there and lost its data.
 		for (const later of wanted.clusterId === ''
 			? (0,choose_snapshot/* newestSnapshotsOfLaterClusters */.kI)(files, stored.clusterId)
 			: [])
 			(0,choose_snapshot/* refuseSnapshotOfSuccessor */.M)(later, peerUrlsInSnapshot(await (0,stored_snapshots/* inspectSnapshot */.XA)(holderOf(later), later)), own);
 	}
-	const snapshot = requireIntactSnapshot(stored, facts, asked);
+	const snapshot = requireIntactSnapshot(stored, facts, request);
 	return makeSnapshotSource(snapshot, () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot), run.live, holder);
 };
-const sourceAtHostPath = async (run, asked, sessions, { path, member }) => {
+const sourceAtHostPath = async (run, request, sessions, { path, member }) => {
 	const only = member === undefined ? undefined : namedHost(run, sessions, member);
-	const folder = (0,old_data/* parseOldDataDirectory */.UH)(path);
-	const { holder, facts, found } = await (folder === ''
+	const oldDataDir = (0,old_data/* parseOldDataDirectory */.UH)(path);
+	const { holder, facts, found } = await (oldDataDir === ''
 		? findByPath(run, only ? [only] : sessions, path)
-		: findInOldData(run, sessions, { folder, member: only?.member }));
+		: findInOldData(run, sessions, { folder: oldDataDir, member: only?.member }));
 	// Old data never had a digest, and never left its disk. Its member would have started from this very file.
-	const allowUnhashed = asked.allowUnhashed || folder !== '';
+	const allowUnhashed = request.allowUnhashed || oldDataDir !== '';
 	const snapshot = {
-		...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
+		...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...request, allowUnhashed }),
 		...found,
 	};
-	const isPruned = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir;
+	const mayBePruned = (0,cluster_paths/* parentOf */.gN)(snapshot.path) === run.inputs.desired.snapshot.dir;
 	const read = () => (0,stored_snapshots/* readStoredSnapshot */._Z)(holder, snapshot);
-	return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined);
+	return makeSnapshotSource(snapshot, read, run.live, mayBePruned ? holder : undefined);
 };
-const openAndLogSnapshotSource = (run, state, open) => run.part('Check the snapshot', async () => {
+const openAndLogSnapshotSource = (run, state, open) => run.group('Check the snapshot', async () => {
 	const source = await open().catch((error) => {
 		throw (0,apply_context/* withState */.Q2)(error, state);
 	});
@@ -12055,41 +12162,41 @@ const warnOfUnreadHosts = (run, { from, gone }, sessions) => {
 		run.ci.warning(`newer snapshots may be on hosts that cannot be read: ${unread.join(', ')}`);
 };
 const prepareSource = async (run) => {
-	const { restore: asked, health, snapshot: policy } = run.inputs.desired;
-	if (asked === undefined)
+	const { restore: request, health, snapshot: policy } = run.inputs.desired;
+	if (request === undefined)
 		throw new Error('only a restore has a source');
-	const { from } = asked;
-	// After a restore the hosts have another cluster, whereas the inputs still name the old one.
-	const clusterMeant = ({ clusterId }) => asked.confirm || health.expectClusterId || clusterId;
+	const { from } = request;
+	// After a restore the hosts have another cluster, whereas the inputs still have the old one's ID.
+	const selectedClusterId = ({ clusterId }) => request.confirm || health.expectClusterId || clusterId;
 	if (from.kind === 'file') {
 		const state = 'no host was contacted and nothing was changed';
-		const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, asked, from.path));
+		const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, request, from.path));
 		return (_, context) => {
 			requireSameByteOrder(source.snapshot, context);
-			warnAboutChosenSnapshot(run, asked, source.snapshot, clusterMeant(context));
+			warnAboutChosenSnapshot(run, request, source.snapshot, selectedClusterId(context));
 			return Promise.resolve(source);
 		};
 	}
 	return (sessions, context) => openAndLogSnapshotSource(run, src_failure/* NOTHING_CHANGED */.Dh, async () => {
 		const { placed = run, pinned, destroyedId } = context;
-		const clusterId = clusterMeant(context);
+		const clusterId = selectedClusterId(context);
 		const open = () => {
 			if (from.kind === 'path')
-				return sourceAtHostPath(placed, asked, sessions, pinned ?? from);
+				return sourceAtHostPath(placed, request, sessions, pinned ?? from);
 			if (from.kind === 'name' && (0,old_data/* parseOldDataDirectory */.UH)(from.name) !== '')
-				return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name });
+				return sourceAtHostPath(placed, request, sessions, pinned ?? { path: from.name });
 			const wanted = pinned ? { kind: 'name', name: pinned.name } : from;
-			return sourceInSnapshotDir(run, asked, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
+			return sourceInSnapshotDir(run, request, sessions, { from: wanted, clusterId, destroyedId, dir: policy.dir }, context);
 		};
 		if (!pinned)
-			warnOfUnreadHosts(placed, asked, sessions);
+			warnOfUnreadHosts(placed, request, sessions);
 		const source = await open();
 		if (pinned && pinned.sha256 !== source.snapshot.sha256) {
 			const why = 'it has changed since an earlier run of this restore used it';
 			throw unusableSnapshotFailure(source.snapshot.path, { why, next: snapshot_file/* ANOTHER_COPY */.YP });
 		}
 		requireSameByteOrder(source.snapshot, context);
-		warnAboutChosenSnapshot(run, asked, source.snapshot, pinned ? '' : clusterId);
+		warnAboutChosenSnapshot(run, request, source.snapshot, pinned ? '' : clusterId);
 		return source;
 	});
 };
@@ -12114,12 +12221,12 @@ const prepareSource = async (run) => {
 
 
 
-const restoreKeys = async (asked) => {
-	const choose = await prepareSource(asked);
-	return (0,run_sessions/* withLocatedMembers */.uA)(asked, async (run, sites, cleanupSites) => {
+const restoreKeys = async (initialRun) => {
+	const choose = await prepareSource(initialRun);
+	return (0,run_sessions/* withLocatedMembers */.uA)(initialRun, async (run, sites, cleanupSites) => {
 		const { desired } = run.inputs;
 		const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name));
-		const observed = await (0,observation/* observeHosts */.Aq)((0,run_run/* runFor */.PJ)(run, { ...desired, members }), sites);
+		const observed = await (0,run_observation/* observeHosts */.Aq)((0,run_run/* withDesired */.Be)(run, { ...desired, members }), sites);
 		const refusal = refusalOfWrites(desired, observed);
 		if (refusal)
 			await showPlan(run, observed, refusal);
@@ -12128,44 +12235,44 @@ const restoreKeys = async (asked) => {
 			clusterId: observed.cluster?.clusterId ?? '',
 			machines: observed.hosts.map(({ machine }) => machine),
 		});
-		const observe = { run, sites, cleanupSites, observed };
-		const place = chooseHostForKeyRestore(observe, source.snapshot);
-		await withOpenSnapshot(observe, place, source, (scratch) => planAndWriteKeys(observe, place, source.snapshot, scratch)).catch((error) => {
+		const observation = { run, sites, cleanupSites, observed };
+		const target = chooseHostForKeyRestore(observation, source.snapshot);
+		await withOpenSnapshot(observation, target, source, (scratch) => planAndWriteKeys(observation, target, source.snapshot, scratch)).catch((error) => {
 			throw run.progress.plan === undefined ? (0,apply_context/* withState */.Q2)(error, src_failure/* NOTHING_CHANGED */.Dh) : error;
 		});
 	});
 };
 const chooseHostForKeyRestore = ({ run, sites, observed }, snapshot) => {
-	const places = writableMembers(run.inputs.desired, observed).map((member) => ({
+	const candidates = writableMembers(run.inputs.desired, observed).map((member) => ({
 		member,
 		site: sites.find((site) => site.member === member.name),
 	}));
-	const equipped = places.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site));
-	return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0];
+	const usable = candidates.filter(({ site }) => (0,as_member/* canQuery */.Nt)(site));
+	return usable.find(({ member }) => member.name === snapshot.member) ?? usable[0] ?? candidates[0];
 };
 const withOpenSnapshot = ({ run, observed }, { site }, source, work) => {
 	const { snapshot } = source;
-	const programs = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot);
+	const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot);
 	const open = (path) => {
 		run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`);
-		return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work);
+		return withScratchMember(run, site, { path, binaries, skipHash: !snapshot.hasHash }, work);
 	};
 	// The user of etcd controls the path to old data, so that is copied first.
 	if (snapshot.member === site.member && !snapshot.isOldData)
 		return open(snapshot.path);
 	return (0,scratch_member/* withScratchFolder */.pk)(site, async (folder) => {
 		const path = `${folder}/snapshot.db`;
-		await run.part('Send the snapshot', () => source.deliver([{ session: site, path }]));
+		await run.group('Send the snapshot', () => source.deliver([{ session: site, path }]));
 		return open(path);
 	});
 };
-const compareRequestedKeys = async (stores, asked) => {
-	const { keys, unclear = [] } = asked;
+const compareRequestedKeys = async (stores, request) => {
+	const { keys, unclear = [] } = request;
 	const candidates = (0,keys_prefixes/* candidatePrefixes */.O)(unclear);
 	const totals = await countKeysIn(stores.snapshot, candidates.map(keys_keys/* prefixRange */.EE));
 	const withKeys = new Set(candidates.filter((_, at) => totals[at] > 0));
 	const { prefixes, questions } = (0,keys_prefixes/* resolvePrefixes */.z)(keys, unclear, (prefix) => withKeys.has(prefix));
-	const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), asked);
+	const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, (0,keys_keys/* widestPrefixes */.Hj)(prefixes), request);
 	return { questions, surveys };
 };
 const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, { contents, keys }) => {
@@ -12173,7 +12280,7 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 	const { observed } = hosts;
 	run.ci.info(`${snapshot.name}: ${(0,keys_keys/* describeSnapshotContents */.s0)(contents)}`);
 	const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) };
-	const { questions, surveys } = await run.part('Compare the keys', () => compareRequestedKeys(stores, desired.restore));
+	const { questions, surveys } = await run.group('Compare the keys', () => compareRequestedKeys(stores, desired.restore));
 	const differences = surveys.map(({ prefix, added, missing, different }) => ({
 		prefix,
 		onlyInCluster: added,
@@ -12194,7 +12301,7 @@ const planAndWriteKeys = async ({ run, ...hosts }, { member, site }, snapshot, {
 		undone: [],
 		untouched: src_failure/* NOTHING_CHANGED */.Dh,
 	});
-	await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
+	await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten });
 	if (doAllMembersServe(desired, observed))
 		await close();
 };
@@ -12779,7 +12886,7 @@ const otherInputFindings = (situation, record, pending) => {
 };
 
 // EXTERNAL MODULE: ./src/plan/stages/restore.ts
-var stages_restore = __webpack_require__(27909);
+var restore = __webpack_require__(27909);
 // EXTERNAL MODULE: ./src/plan/steps/digest.ts + 1 modules
 var digest = __webpack_require__(29453);
 // EXTERNAL MODULE: ./src/run/certificates/client-files.ts + 1 modules
@@ -12855,12 +12962,12 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
 	const { run, desired } = situation;
 	await deliver([copy]);
 	const first = planRestoredHosts(situation, run.startedAt)[0];
-	const programs = (0,stages_bootstrap/* needsRelease */.Do)(first)
+	const binaries = (0,stages_bootstrap/* needsRelease */.Do)(first)
 		? { machine: first.host.machine, version: desired.release.version }
 		: 'installed';
 	// etcdutl opens some files whose revision it cannot raise.
 	const bump = (0,restore_record/* revisionBump */.wv)({ revision: '0', oldRevision: '' });
-	return withScratchMember(run, copy.session, { path: copy.path, programs, bump, skipHash: !snapshot.hasHash }, async (scratch) => {
+	return withScratchMember(run, copy.session, { path: copy.path, binaries, bump, skipHash: !snapshot.hasHash }, async (scratch) => {
 		const { contents } = scratch;
 		const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
 			...row,
@@ -12879,11 +12986,11 @@ const testSnapshotBeforeRestore = async (situation, { snapshot, deliver }, copy)
 };
 const readClientsAndKeyLoss = async (situation, scratch) => {
 	const counter = clientCounter();
-	const [fault, compared] = await Promise.all([
+	const [countError, compared] = await Promise.all([
 		countSnapshotClients(scratch, situation.desired.release.version, counter).then(() => ({}), (error) => ({ unread: (0,src_failure/* errorClause */.Y7)(error) })),
 		compareKeys(situation, scratch, counter),
 	]);
-	return { ...compared, clients: { ...counter.result(), ...fault } };
+	return { ...compared, clients: { ...counter.result(), ...countError } };
 };
 const compareKeys = async ({ run, desired, observed, sites }, scratch, counter) => {
 	const member = desired.members.find((one) => (0,state_hosts/* hostOf */.w4)(observed, one).service.activeState === 'active');
@@ -12915,7 +13022,7 @@ const makeRestoreSource = async (situation, { snapshot, contents, deliver, prote
 				await deliver(copies.slice(1));
 			return copies.map((copy) => copy.path);
 		},
-		examine: (bump, folder) => withScratchMember(run, session, { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash }, (scratch) => Promise.resolve(scratch.contents)),
+		examine: (bump, folder) => withScratchMember(run, session, { path, bump, binaries: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash }, (scratch) => Promise.resolve(scratch.contents)),
 	};
 };
 const createTrialCredentials = async (run, { members, certificates }) => {
@@ -12972,35 +13079,35 @@ const createTrialCredentials = async (run, { members, certificates }) => {
 
 
 
-const restore_restore = async (asked) => {
-	const choose = await prepareSource(asked);
-	await (0,observation/* withCluster */.Bq)(asked, async (observe) => {
-		const situation = await readRestoreSituation(await observe(), (0,digest/* settingsDigest */.KI)(asked.inputs.desired));
+const restore_restore = async (initialRun) => {
+	const choose = await prepareSource(initialRun);
+	await (0,run_observation/* withCluster */.Bq)(initialRun, async (observe) => {
+		const situation = await readRestoreSituation(await observe(), (0,digest/* settingsDigest */.KI)(initialRun.inputs.desired));
 		const earlier = (0,old_cluster/* committedRestore */.Hz)(situation) ?? (0,old_cluster/* repeatedRestore */.Zf)(situation);
 		return earlier
 			? continueRestore(withRestoreTarget(situation, earlier), earlier)
 			: beginRestore(situation, choose);
 	});
 };
-const readRestoreSituation = async (observe, settings) => {
-	const { inputs: { desired }, progress, } = observe.run;
+const readRestoreSituation = async (observation, settings) => {
+	const { inputs: { desired }, progress, } = observation.run;
 	const asked = desired.restore;
 	// A file on the runner may have another path in the next run, or other content at the same path.
 	const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from);
-	const situation = { ...observe, desired, asked, from, settings, traces: [] };
-	const refusal = (0,guards/* refusalByGuards */._)(desired, observe.observed);
+	const situation = { ...observation, desired, asked, from, settings, traces: [] };
+	const refusal = (0,guards/* refusalByGuards */._)(desired, observation.observed);
 	if (refusal)
 		publishRestorePlan(situation, refusal);
 	refuseRestoreOnFindings(situation, unchangeableFindings(situation));
 	return {
 		...situation,
-		traces: await Promise.all(observe.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+		traces: await Promise.all(observation.sites.map((site) => readRestoreFactsOfHost(situation, site))),
 	};
 };
 const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 	const { destroyed, restored, hasMemberData } = (0,state_hosts/* hostOf */.w4)(observed, { name: site.member });
 	const [traces, since, destroyedRevision, access] = await Promise.all([
-		(0,restore/* readRestoreTraces */.Zb)(site),
+		(0,host_restore/* readRestoreTraces */.Zb)(site),
 		restored &&
 			(0,host_history/* sinceRestore */.FA)(site, {
 				...restored,
@@ -13008,7 +13115,7 @@ const readRestoreFactsOfHost = async ({ desired, observed }, site) => {
 				snapshotDir: desired.snapshot.dir,
 			}),
 		destroyed && pastRevision(site, destroyed),
-		// A restore is the remedy for a damaged database, so it must do without this.
+		// A restore is the fix for a damaged database, so it must work even if this read fails.
 		hasMemberData ? (0,data/* readMemberRows */.eb)(site).then(database/* authenticationInDatabase */.hj, () => undefined) : undefined,
 	]);
 	return {
@@ -13042,7 +13149,7 @@ const refuseRestoreOnFindings = (situation, findings) => {
 	if (refusal)
 		publishRestorePlan(situation, refusal);
 };
-const publishAndCheckApproval = (situation, plan, continued) => situation.run.part('Plan', () => {
+const publishAndCheckApproval = (situation, plan, continued) => situation.run.group('Plan', () => {
 	const { run, observed, desired } = situation;
 	const { expectPlan } = desired;
 	const published = publishRestorePlan(situation, plan);
@@ -13051,16 +13158,16 @@ const publishAndCheckApproval = (situation, plan, continued) => situation.run.pa
 		throw (0,refused_digest/* refusedDigestFailure */.r)(published.plan, published.digest, desired);
 	return Promise.resolve({ ...published, digest: expectPlan || published.digest });
 });
-const keepRestoreForReport = ({ progress }, record) => {
+const recordRestoreForReport = ({ progress }, record) => {
 	const { snapshot, revision } = record;
 	progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: (0,restore_record/* lostRevisions */.LY)(record) };
 };
 const continueRestore = async (situation, record) => {
 	const { run, desired } = situation;
 	const { plan } = await publishAndCheckApproval(situation, planResumedRestore(situation, record, run.startedAt), record);
-	keepRestoreForReport(run, record);
+	recordRestoreForReport(run, record);
 	if (desired.mode === 'do')
-		await carryOutRestore(situation, plan, { record });
+		await applyRestore(situation, plan, { record });
 };
 const beginRestore = async (seen, choose) => {
 	const { run, sites } = seen;
@@ -13074,20 +13181,20 @@ const beginRestore = async (seen, choose) => {
 	refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt));
 	const { members, mode } = situation.desired;
 	const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length);
-	await withAllScopes(receivers, scratch_member/* withScratchFolder */.pk, async (folders) => {
-		const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }));
-		const proven = await run.part('Test the snapshot in a temporary etcd', () => testSnapshotBeforeRestore(situation, source, copies[0]).catch((error) => {
+	await withAllScopes(receivers, scratch_member/* withScratchFolder */.pk, async (dirs) => {
+		const copies = receivers.map((session, index) => ({ session, path: `${dirs[index]}/snapshot.db` }));
+		const verified = await run.group('Test the snapshot in a temporary etcd', () => testSnapshotBeforeRestore(situation, source, copies[0]).catch((error) => {
 			throw (0,apply_context/* withState */.Q2)(error, unchangedStateOfRestore(situation));
 		}));
-		const record = newRestoreRecord(situation, proven, token);
-		keepRestoreForReport(run, record);
+		const record = newRestoreRecord(situation, verified, token);
+		recordRestoreForReport(run, record);
 		const continued = begun && isSameRestore(begun, record) ? begun : undefined;
-		const { plan, digest } = await publishAndCheckApproval(situation, planRestore(situation, proven, run.startedAt), continued);
+		const { plan, digest } = await publishAndCheckApproval(situation, planRestore(situation, verified, run.startedAt), continued);
 		if (mode === 'plan')
 			return;
-		await carryOutRestore(situation, plan, {
+		await applyRestore(situation, plan, {
 			record: { ...record, digest, settings: situation.settings },
-			source: await makeRestoreSource(situation, { ...source, ...proven }, copies),
+			source: await makeRestoreSource(situation, { ...source, ...verified }, copies),
 		});
 	});
 };
@@ -13099,7 +13206,7 @@ const factsForSnapshotChoice = (situation) => {
 	];
 	const inUnits = hosts.flatMap((host) => ['initial-advertise-peer-urls', 'listen-peer-urls'].flatMap((flag) => (0,settings_settings/* unitSettings */.Ys)(host)?.urls(flag) ?? []));
 	return {
-		placed: (0,run_run/* runFor */.PJ)(situation.run, situation.desired),
+		placed: (0,run_run/* withDesired */.Be)(situation.run, situation.desired),
 		clusterId: (0,old_cluster/* oldClusterId */.Rk)(situation),
 		machines: hosts.map(({ machine }) => machine),
 		destroyedId: (0,data_history/* firstDestroyedMember */.O)(hosts)?.clusterId,
@@ -13108,45 +13215,45 @@ const factsForSnapshotChoice = (situation) => {
 };
 const isSameRestore = (...records) => new Set(records.map(({ snapshot, members, version, revokesLeases }) => JSON.stringify([snapshot.sha256, members, version, revokesLeases]))).size === 1;
 const suffixHasMemberId = (suffix) => !suffix.startsWith('removed-unknown-');
-const carryOutRestore = async (situation, plan, given) => {
+const applyRestore = async (situation, plan, given) => {
 	const { desired, observed, sites } = situation;
 	const { clusterId: expectClusterId, token } = given.record;
-	const run = (0,run_run/* runFor */.PJ)(situation.run, { ...desired, health: { ...desired.health, expectClusterId } });
-	const work = {
+	const run = (0,run_run/* withDesired */.Be)(situation.run, { ...desired, health: { ...desired.health, expectClusterId } });
+	const state = {
 		...given,
 		hasBegun: (0,old_cluster/* uncommittedRestore */.On)(situation) !== undefined,
 		formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
 	};
-	const end = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
-	const usual = createApplyContext(run, plan, {
+	const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
+	const base = createApplyContext(run, plan, {
 		...situation,
 		undone: [],
 		untouched: unchangedStateOfRestore(situation),
 	});
 	// The restored members have the addresses in `hosts`, whatever the old ones had.
 	const context = {
-		...usual,
-		verify: end.verify,
-		restore: work,
-		hosts: usual.hosts.map((host) => ({ ...host, currentMember: host.member })),
+		...base,
+		verify: checks.verify,
+		restore: state,
+		hosts: base.hosts.map((host) => ({ ...host, currentMember: host.member })),
 	};
-	await signAhead(run, plan.stages, context);
-	const reversible = plan.stages.filter(({ kind }) => given.source && stages_restore/* REVERSIBLE_STAGES */.kd.includes(kind));
-	await carryOut('restore', reversible, context).catch(async (error) => {
+	await signCertificatesInAdvance(run, plan.stages, context);
+	const reversible = plan.stages.filter(({ kind }) => given.source && restore/* REVERSIBLE_STAGES */.kd.includes(kind));
+	await applyStages('restore', reversible, context).catch(async (error) => {
 		throw await undoRestore(context, error);
 	});
-	keepRestoreForReport(run, work.record);
-	const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(suffixHasMemberId);
+	recordRestoreForReport(run, state.record);
+	const suffix = observed.hosts.map(({ member }) => state.formerState(member).suffix).find(suffixHasMemberId);
 	if (suffix)
 		run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId };
-	await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error) => {
+	await applyStages('restore', plan.stages.slice(reversible.length), context).catch((error) => {
 		throw withStateAfterCommit(error, run);
 	});
 	// An interrupted restore leaves its copy of the snapshot behind.
 	await removeAbandonedFiles(context);
 	if (plan.stages.length > 0 && (0,stage/* membersIn */.Jp)(plan.stages, 'verify').length === 0)
 		return;
-	await end.close();
+	await checks.close();
 	await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
 const withStateAfterCommit = (error, { progress }) => error instanceof src_failure/* Failure */.HR
@@ -13175,4 +13282,4 @@ const withStateAfterCommit = (error, { progress }) => error instanceof src_failu
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -281,14 +281,14 @@ const requireDeployToPass = async (run, observed, plan) => {
 	const { missingKeyWarning } = run.inputs;
 	if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, (0,plan_plan/* allStages */.Dk)(plan)))
 		run.ci.warning(missingKeyWarning);
-	mustBeWithoutAlarms(observed, plan);
+	requireNoAlarms(observed, plan);
 	if ((0,stage/* membersIn */.Jp)(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
 		for (const warning of (0,alarms/* alarmsAfterRepair */.A)(observed.cluster))
 			run.ci.warning(warning);
 	await checkReleases(run, plan, { observed, next: [], state: failure/* NOTHING_CHANGED */.Dh });
 };
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'];
-const mustBeWithoutAlarms = ({ cluster }, { stages }) => {
+const requireNoAlarms = ({ cluster }, { stages }) => {
 	if ((0,stage/* membersIn */.Jp)(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0)
 		return;
 	const findings = (0,alarms/* alarmFindings */.u)(cluster);
@@ -312,7 +312,7 @@ const checkReleases = async (run, plan, { observed, next, state }) => {
 	if (archives.length === 0)
 		return;
 	const materials = (await (0,load_executors/* loadExecutors */.P)()).makeMaterials(run);
-	await run.part('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
+	await run.group('Check the releases', () => Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch((error) => {
 		throw (0,context/* withState */.Q2)(error, state);
 	}));
 };
@@ -328,22 +328,22 @@ const requireCaInputs = ({ inputs, progress }, { hosts }, stages = []) => {
 	throw new failure/* Failure */.HR((0,table/* invalidInputFacts */.j)(problems.length, problems, failure/* NOTHING_CHANGED */.Dh.state));
 };
 const needsSigner = (inputs, hosts, stages) => {
-	const isTheirs = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
-	return !isTheirs || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* triesCertificates */.i)({ inputs }, stages);
+	const hasAdoptedMember = hosts.some((host) => (0,observed_host/* keepsOtherLayout */.H)(inputs.desired, host));
+	return !hasAdoptedMember || (0,planners/* certifiedIn */.p8)(stages).length > 0 || (0,credentials/* testsCertificateLogins */.n)({ inputs }, stages);
 };
 const MAX_ATTEMPTS = 3;
 const progressGuard = () => {
 	const done = new Map();
 	return (stages) => {
-		const essence = (0,digest/* workFingerprint */.Y3)(stages);
-		const times = done.get(essence) ?? 0;
+		const fingerprint = (0,digest/* workFingerprint */.Y3)(stages);
+		const times = done.get(fingerprint) ?? 0;
 		if (times === MAX_ATTEMPTS) {
 			throw new failure/* Failure */.HR({
 				what: 'the planned changes were made, but the same changes are still needed',
 				...(0,failure/* retryAfter */.P9)('check the journals of all members'),
 			});
 		}
-		done.set(essence, times + 1);
+		done.set(fingerprint, times + 1);
 	};
 };
 
@@ -401,19 +401,19 @@ var steps = __webpack_require__(14780);
 
 
 
-const unknownAboutClients = ({ inputs }, observed, plan) => {
+const clientLockoutCaveat = ({ inputs }, observed, plan) => {
 	if ((0,plan_plan/* stepsIn */.FZ)(plan).some(({ caStep }) => caStep !== undefined))
 		return 'etcd does not report which CA they use';
 	if ((0,steps/* pendingTlsSteps */.mK)(inputs.desired, observed).includes('close'))
 		return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing';
-	const switchesOn = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
-	return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined;
+	const enablesAuthentication = (0,plan_plan/* allStages */.Dk)(plan).some((stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn));
+	return enablesAuthentication && observed.cluster ? 'etcd does not report whether they log in' : undefined;
 };
-const logConnectedClients = async (run, sites, unknown) => {
+const logConnectedClients = async (run, sites, caveat) => {
 	const { desired } = run.inputs;
 	const { members } = desired;
 	const replies = await Promise.all((0,gateway/* memberSites */.$f)({ members: (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired) }, sites).map(({ member, site }) => (0,network/* readConnectedClients */.Oo)(site, (0,cluster_member/* portOf */.HM)(member.clientUrl)).then((seen) => ({ member: site.member, seen, why: 'ss is not installed' }), (error) => ({ member: site.member, seen: undefined, why: (0,failure/* errorClause */.Y7)(error) }))));
-	run.ci.info(`Clients connected now (${unknown}):`);
+	run.ci.info(`Clients connected now (${caveat}):`);
 	for (const { member, seen, why } of replies) {
 		run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`);
 	}
@@ -465,19 +465,19 @@ var host_collector = __webpack_require__(46902);
 
 
 
-const withHistories = async (observed, sites, done, next) => {
+const withHistories = async (observed, sites, previous, next) => {
 	const members = memberVersions(observed);
 	// If the last old member is lost, only the plan shows that the others are ahead.
 	const [completed] = next.kind === 'ready' ? (0,point_of_no_return/* completedUpgrades */.df)((0,plan_plan/* stepsIn */.FZ)(next)) : [];
-	const isLater = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
+	const isNewer = (version) => members.some((other) => (0,cluster_version/* isDowngrade */.qk)([version], other.version)) ||
 		(completed !== undefined && !completed.isAssumed && (0,cluster_version/* compareMinors */.I2)(version, `${completed.from}.0`) > 0);
-	if (!members.some(({ version }) => isLater(version)) && !dependsOnHistories(next))
+	if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next))
 		return observed;
 	const read = await Promise.all(members.flatMap(({ member, version }) => sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version))));
 	const histories = read
 		.map(({ release }) => release)
 		.filter(({ member, version, crashes = 0 }) => members.some((now) => now.member === member && now.version === version)
-		? isLater(version) || version === done?.upgrade?.to
+		? isNewer(version) || version === previous?.upgrade?.to
 		: crashes > 0);
 	const hasData = ({ member }) => observed.hosts.some((host) => host.member === member && host.hasMemberData);
 	const settingsHistories = read.map(({ settings }) => settings).filter(hasData);
@@ -501,15 +501,15 @@ const showUpgradeEvidence = async (run, sites, observed, next) => {
 	if (histories.length === 0)
 		return;
 	const { desired } = run.inputs;
-	const members = membersAsTheyAre(desired, observed);
-	const once = (0,run_run/* runFor */.PJ)(run, {
+	const members = currentMembers(desired, observed);
+	const singleCheck = (0,run_run/* withDesired */.Be)(run, {
 		...desired,
 		members,
 		operation: 'health',
 		mode: 'do',
 		health: { ...desired.health, timeoutMs: 0 },
 	});
-	const health = await (0,check/* assessHealth */.XH)(once, (0,host_collector/* hostCollector */.k)(once, sites.filter(({ member }) => members.some(({ name }) => name === member)))).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
+	const health = await (0,check/* assessHealth */.XH)(singleCheck, (0,host_collector/* hostCollector */.k)(singleCheck, sites.filter(({ member }) => members.some(({ name }) => name === member)))).then(({ verdict }) => verdict, (error) => (0,failure/* errorClause */.Y7)(error));
 	run.signal.throwIfAborted();
 	const evidence = memberVersions(observed).map(({ member, version }) => ({
 		member,
@@ -522,7 +522,7 @@ const showUpgradeEvidence = async (run, sites, observed, next) => {
 	for (const line of (0,upgrade_evidence/* evidenceLines */.p)(evidence))
 		run.ci.info(line);
 };
-const membersAsTheyAre = (desired, { hosts, cluster }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
+const currentMembers = (desired, { hosts, cluster }) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired).flatMap((member) => {
 	const host = hosts.find((candidate) => candidate.member === member.name);
 	const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true;
 	return isListed ? (host ? (0,settings_settings/* atCurrentAddress */.D2)(member, host) : member) : [];
@@ -585,16 +585,16 @@ const socketsThatNeedTls = ({ etcd }, member, host) => {
 	}));
 	return [...new Map(reachable.map((socket) => [`${socket.address} ${socket.port}`, socket])).values()];
 };
-const seePlainHttpEnded = async (site, sockets) => {
-	const ways = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* applyDetours */.LA)(site.detours, address), port }));
-	const answers = await (0,connections/* askWithoutTls */.r)(site, ways);
+const checkPlainHttpRefused = async (site, sockets) => {
+	const targets = sockets.map(({ address, port }) => ({ address: (0,cluster_addresses/* applyDetours */.LA)(site.detours, address), port }));
+	const answers = await (0,connections/* askWithoutTls */.r)(site, targets);
 	const where = (answer) => sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`);
 	return {
-		faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
-		unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
+		faults: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
+		unchecked: where('unknown').map((socket) => `whether plain HTTP is disabled at ${socket}`),
 	};
 };
-const seeTlsServed = async (site, { clientUrl }) => {
+const checkTlsServed = async (site, { clientUrl }) => {
 	if (!(0,cluster_member/* isPlainUrl */.Aj)(clientUrl))
 		return { faults: [], unchecked: [] };
 	const endpoint = (0,cluster_member/* withScheme */.GV)(clientUrl, 'https');
@@ -603,15 +603,15 @@ const seeTlsServed = async (site, { clientUrl }) => {
 	const status = await (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint } }, ask/* STATUS */.XQ);
 	return { faults: status.ok ? [] : [`it does not answer at ${endpoint}: ${status.reason}`], unchecked: [] };
 };
-const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
+const requireRequestedTls = async ({ ci, progress, inputs: { desired } }, sites, observed) => {
 	const { tls } = desired;
 	if (tls === undefined)
 		return;
 	const seen = await Promise.all((0,gateway/* memberSites */.$f)(desired, sites).map(async ({ member, site }) => ({
 		name: member.name,
 		...(await (tls === 'only'
-			? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w4)(observed, member)))
-			: seeTlsServed(site, member))),
+			? checkPlainHttpRefused(site, socketsThatNeedTls(desired, member, (0,hosts/* hostOf */.w4)(observed, member)))
+			: checkTlsServed(site, member))),
 	})));
 	const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`));
 	if (faults.length > 0) {
@@ -647,17 +647,17 @@ const requireTlsAsAsked = async ({ ci, progress, inputs: { desired } }, sites, o
 
 
 
-const planStep = async (seen, previous) => {
-	const { run, sites } = seen;
+const planStep = async (observation, previous) => {
+	const { run, sites } = observation;
 	const { operation, mode } = run.inputs.desired;
-	requireCaInputs(run, seen.observed);
-	const draft = (0,decide/* planFrom */.MI)(run, seen.observed);
+	requireCaInputs(run, observation.observed);
+	const draft = (0,decide/* planFrom */.MI)(run, observation.observed);
 	const observed = operation === 'deploy'
-		? await withHistories(seen.observed, sites, previous?.plan, draft.plan)
-		: seen.observed;
+		? await withHistories(observation.observed, sites, previous?.plan, draft.plan)
+		: observation.observed;
 	if (mode === 'plan')
 		await showUpgradeEvidence(run, sites, observed, draft.plan);
-	const planned = observed === seen.observed ? draft : (0,decide/* planFrom */.MI)(run, observed);
+	const planned = observed === observation.observed ? draft : (0,decide/* planFrom */.MI)(run, observed);
 	const takesSnapshot = planned.plan.kind === 'ready' && (0,stage/* membersIn */.Jp)((0,plan_plan/* allStages */.Dk)(planned.plan), 'snapshot').length > 0;
 	if (!takesSnapshot)
 		return { observed, planned };
@@ -666,30 +666,30 @@ const planStep = async (seen, previous) => {
 };
 const approveStep = async ({ run, sites }, { observed, planned }, previous) => {
 	const decision = (0,decide/* decideNextStep */.Ay)(run, observed, previous, planned);
-	const unknown = previous ? undefined : unknownAboutClients(run, observed, decision.plan);
-	if (unknown !== undefined)
-		await logConnectedClients(run, sites, unknown);
+	const caveat = previous ? undefined : clientLockoutCaveat(run, observed, decision.plan);
+	if (caveat !== undefined)
+		await logConnectedClients(run, sites, caveat);
 	return decision;
 };
 const hasAbandonedFiles = ({ hosts }) => hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData);
 const newStepApplier = () => {
-	const mustProgress = progressGuard();
+	const requireProgress = progressGuard();
 	const undone = [];
-	return async (seen, { plan, target, isPublished }, previous) => {
-		const { observed } = seen;
+	return async (observation, { plan, target, isPublished }, previous) => {
+		const { observed } = observation;
 		const stages = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
 		const untouched = (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan);
-		mustProgress(stages);
-		requireCaInputs(seen.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
+		requireProgress(stages);
+		requireCaInputs(observation.run, observed, (0,plan_plan/* allStages */.Dk)(plan));
 		if (isPublished)
-			await checkReleases(seen.run, plan, { observed, next: stages, state: untouched });
-		const run = (0,run_run/* runFor */.PJ)(seen.run, target);
-		const sites = (0,locate_sites/* sitesForStep */.wp)(seen.sites, { target, stages, observed });
+			await checkReleases(observation.run, plan, { observed, next: stages, state: untouched });
+		const run = (0,run_run/* withDesired */.Be)(observation.run, target);
+		const sites = (0,locate_sites/* sitesForStep */.wp)(observation.sites, { target, stages, observed });
 		const checks = (0,final_checks/* finalChecks */.e)(run, { plan, observed, sites });
 		if (stages.length > 0 || hasAbandonedFiles(observed)) {
 			const { applyStep } = await (0,load_executors/* loadExecutors */.P)();
-			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(seen.cleanupSites, { target, stages, observed });
-			const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched };
+			const cleanupSites = (0,locate_sites/* sitesForStep */.wp)(observation.cleanupSites, { target, stages, observed });
+			const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, undone, untouched };
 			await applyStep(run, { ...hosts, plan, stages, verify: checks.verify });
 		}
 		run.progress.undone = undone;
@@ -699,7 +699,7 @@ const newStepApplier = () => {
 };
 const verifyAndFinish = async ({ run, sites, observed, checks }) => {
 	await checks.close();
-	await requireTlsAsAsked(run, sites, observed);
+	await requireRequestedTls(run, sites, observed);
 	await (0,client_files/* issueClientCertificates */.d)(run, sites);
 };
 
@@ -710,32 +710,32 @@ const verifyAndFinish = async ({ run, sites, observed, checks }) => {
 
 
 
-const deploy = (asked, withObserver = observation/* withCluster */.Bq) => withObserver(asked, async (observe) => {
+const deploy = (initialRun, withObserver = observation/* withCluster */.Bq) => withObserver(initialRun, async (observe) => {
 	const apply = newStepApplier();
 	for (let previous;;) {
-		const seen = await observeUntilSettled(observe);
-		const { observed, decision } = await seen.run.part(previous ? 'Plan the rest' : 'Plan', async () => {
-			const proposal = await planStep(seen, previous);
-			return { ...proposal, decision: await approveStep(seen, proposal, previous) };
+		const observation = await observeUntilSettled(observe);
+		const { observed, decision } = await observation.run.group(previous ? 'Plan the rest' : 'Plan', async () => {
+			const proposal = await planStep(observation, previous);
+			return { ...proposal, decision: await approveStep(observation, proposal, previous) };
 		});
-		// The stages need the histories that only the planning has read.
-		const step = await apply({ ...seen, observed }, decision, previous);
+		// The stages need the members' histories, which planning has added to `observed`.
+		const step = await apply({ ...observation, observed }, decision, previous);
 		if (step.wasCleanup)
 			continue;
 		if (decision.target.isFinal) {
 			await verifyAndFinish(step);
-			return recordRemaining(seen.run, decision.plan);
+			return recordRemaining(observation.run, decision.plan);
 		}
 		previous = decision;
 	}
 });
-const showDeployPlan = (asked) => (0,observation/* withCluster */.Bq)(asked, async (observe) => {
-	const seen = await observe();
-	recordRemaining(seen.run, (await showPlanOf(seen)).plan);
+const showDeployPlan = (initialRun) => (0,observation/* withCluster */.Bq)(initialRun, async (observe) => {
+	const observation = await observe();
+	recordRemaining(observation.run, (await planAndShow(observation)).plan);
 });
-const showPlanOf = async (seen) => {
-	const decision = await seen.run.part('Plan', async () => approveStep(seen, await planStep(seen)));
-	await requireDeployToPass(seen.run, seen.observed, decision.plan);
+const planAndShow = async (observation) => {
+	const decision = await observation.run.group('Plan', async () => approveStep(observation, await planStep(observation)));
+	await requireDeployToPass(observation.run, observation.observed, decision.plan);
 	return decision;
 };
 const recordRemaining = ({ inputs, progress }, { remaining = [], openEnd }) => {
@@ -745,14 +745,14 @@ const recordRemaining = ({ inputs, progress }, { remaining = [], openEnd }) => {
 const planOrFinishDeploy = async (planning, begin) => {
 	let isFinished = false;
 	await (0,observation/* withCluster */.Bq)(planning, async (observe) => {
-		const seen = await observe();
-		const { plan, target } = await showPlanOf(seen);
-		if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(seen.observed))
+		const observation = await observe();
+		const { plan, target } = await planAndShow(observation);
+		if (plan.stages.length > 0 || !target.isFinal || hasAbandonedFiles(observation.observed))
 			return;
-		const run = (0,run_run/* runFor */.PJ)(begin(), { ...seen.run.inputs.desired, mode: 'do' });
+		const run = (0,run_run/* withDesired */.Be)(begin(), { ...observation.run.inputs.desired, mode: 'do' });
 		run.progress.before = planning.progress.before;
-		const sameObservation = () => Promise.resolve({ ...seen, run });
-		await (0,why_it_failed/* withFailureExplained */.jz)(run, seen.sites, () => deploy(run, (_, work) => work(sameObservation)));
+		const sameObservation = () => Promise.resolve({ ...observation, run });
+		await (0,why_it_failed/* withFailureExplained */.jz)(run, observation.sites, () => deploy(run, (_, work) => work(sameObservation)));
 		isFinished = true;
 	});
 	return isFinished;
@@ -802,4 +802,4 @@ const lostQuorumAdvice = async ({ inputs: { desired }, startedAt }, sites, { eac
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');

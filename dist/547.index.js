@@ -736,9 +736,9 @@ const firstServing = async ({ ci }, candidates) => {
 	if (candidates.length === 1)
 		return candidates[0];
 	const statuses = candidates.map(({ site, endpoint }) => (0,ask/* askEndpoint */.Nn)({ run: (0,etcdctl/* etcdctlOn */.z$)(site), access: { endpoint, commandTimeoutMs: STATUS_MS } }, ask/* STATUS */.XQ));
-	for (const [at, asked] of statuses.entries()) {
-		const status = await asked;
-		// A member that refuses to tell its status to this user may well serve the command.
+	for (const [at, pending] of statuses.entries()) {
+		const status = await pending;
+		// A member that denies its status to this user may still serve the command.
 		const serves = status.ok
 			? status.value.leader !== '' && !status.value.isLearner
 			: (0,serving/* problemKindOfError */.dV)(status.reason, 'down') === 'authentication';
@@ -758,8 +758,8 @@ const requireExpectedCluster = async ({ inputs: { desired } }, etcdctl, endpoint
 	const expected = desired.health.expectClusterId;
 	if (expected === '')
 		return;
-	const ask = (endpoint) => (0,cluster_id/* askClusterId */.B)({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } });
-	const answers = await Promise.all(endpoints.split(',').map(ask));
+	const queryId = (endpoint) => (0,cluster_id/* askClusterId */.B)({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } });
+	const answers = await Promise.all(endpoints.split(',').map(queryId));
 	const ids = answers.flatMap((answer) => (answer.ok ? answer.value.clusterId : []));
 	const other = ids.find((id) => id !== expected);
 	if (ids.length > 0 && other === undefined)
@@ -867,7 +867,7 @@ const connectAndRun = async (commandLine, around) => {
 		: { inputs: parse(source, undefined), log: ci };
 	for (const warning of inputs.warnings)
 		ci.warning(warning);
-	const run = (0,run_run/* newRun */.uH)({ ...around, ci: log, inputs, place: (0,place/* detectPlace */.Z)('command-line', env), startedAt });
+	const run = (0,run_run/* newRun */.uH)({ ...around, ci: log, inputs, environment: (0,place/* detectPlace */.Z)('command-line', env), startedAt });
 	return runUsersEtcdctl(run, call, process);
 };
 
@@ -1835,4 +1835,4 @@ const hostKeyLines = (stop, knownHosts, underAlias = false) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');

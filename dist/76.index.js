@@ -15084,16 +15084,16 @@ const observeAdopted = async (run, sessions, given) => {
 	}));
 	if (hosts.every(({ discovery }) => discovery === undefined))
 		return undefined;
-	const firstPassAs = async (desired) => {
+	const observeAs = async (desired) => {
 		const sites = (0,locate_sites/* makeSites */.nl)(sessions, desired, hosts.map(({ discovery }) => discovery));
 		const facts = hosts.map((host) => host.facts);
 		return { desired, sites, firstPass: await (0,observe/* observeFirstPass */.Mg)(desired, sites, facts) };
 	};
-	const first = await firstPassAs(desiredForAdoptedCluster(run, hosts, model, []));
+	const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []));
 	// Only the member list has the name of a member whose host was wiped.
 	const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? []);
-	const { firstPass, ...located } = joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await firstPassAs(listed);
-	(0,search/* requireToolkits */.Lo)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
+	const { firstPass, ...located } = joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await observeAs(listed);
+	(0,search/* requireClientTools */.mt)(run, located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running));
 	return withPathFacts({ ...located, observed: await firstPass.complete() });
 };
 const joinedMemberNames = (desired) => (0,cluster_desired/* stayingAndLeavingMembers */.KB)(desired)
@@ -15151,10 +15151,10 @@ const desiredForAdoptedCluster = ({ inputs: { desired, givenPlaces } }, hosts, m
 	const [first] = layouts;
 	if (desired.ownLayout || first === undefined)
 		return located;
-	const hasOurs = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
+	const hasOwnMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined);
 	return {
 		...located,
-		layout: hasOurs ? located.layout : first[1],
+		layout: hasOwnMember ? located.layout : first[1],
 		layouts: Object.fromEntries(layouts),
 		givenLayout: givenPlaces,
 	};
@@ -15178,55 +15178,55 @@ var units = __webpack_require__(58111);
 
 
 const newMemberFinder = (run, sessions) => {
-	let asked = run.inputs.desired;
+	let requested = run.inputs.desired;
 	let last;
 	let search;
-	const adopted = async (desired) => {
-		const found = search && (await observeAdopted((0,run_run/* runFor */.PJ)(run, desired), sessions, search));
+	const findAdopted = async (desired) => {
+		const found = search && (await observeAdopted((0,run_run/* withDesired */.Be)(run, desired), sessions, search));
 		if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted))
 			return found;
-		const completed = await withNewLayoutFacts(asked, found);
+		const completed = await withNewLayoutFacts(requested, found);
 		last = completed.desired;
 		return completed;
 	};
 	return async () => {
-		const again = last && (await adopted(last));
+		const again = last && (await findAdopted(last));
 		if (again)
 			return again;
-		const { desired, firstPass } = await firstPassInOwnLayout(asked, last, sessions);
-		const former = formerPlaces(desired, firstPass.observed);
+		const { desired, firstPass } = await firstRoundTripInOwnLayout(requested, last, sessions);
+		const former = formerLayoutToSearch(desired, firstPass.observed);
 		last = former ? { ...desired, ownLayout: true } : desired;
 		search = former ?? (0,locate_search/* placesToSearchFor */.f)(desired, firstPass.observed, run.inputs.givenPlaces);
-		const found = await adopted(last);
+		const found = await findAdopted(last);
 		if (found)
 			return found;
 		search = undefined;
-		asked = (0,kept_inputs/* withSettledInputs */.no)(asked, last);
+		requested = (0,kept_inputs/* withSettledInputs */.no)(requested, last);
 		return { desired, sites: (0,locate_sites/* makeSites */.nl)(sessions, desired), observed: await firstPass.complete() };
 	};
 };
-const MAX_PASSES = 4;
+const MAX_ATTEMPTS = 4;
 const withServiceName = (desired, serviceName) => ({
 	...desired,
 	layout: { ...desired.layout, serviceName },
 });
-const guessFromUnits = async (asked, sessions) => (0,kept_inputs/* guessUnsetInputs */.qr)(asked, (await (0,units/* readUnits */.g9)(sessions, asked)).map((reply) => reply?.unit ?? ''));
-const firstPassInOwnLayout = async (asked, last, sessions) => {
-	let desired = last ?? (await guessFromUnits(asked, sessions));
-	for (let passes = 1;; passes++) {
+const guessFromUnits = async (requested, sessions) => (0,kept_inputs/* guessUnsetInputs */.qr)(requested, (await (0,units/* readUnits */.g9)(sessions, requested)).map((reply) => reply?.unit ?? ''));
+const firstRoundTripInOwnLayout = async (requested, last, sessions) => {
+	let desired = last ?? (await guessFromUnits(requested, sessions));
+	for (let attempts = 1;; attempts++) {
 		const firstPass = await (0,observe/* observeFirstPass */.Mg)(desired, (0,locate_sites/* makeSites */.nl)(sessions, desired));
-		const service = !last && passes === 1 ? (0,neighbours/* otherServiceMeant */.tv)(asked, firstPass.observed.hosts) : undefined;
+		const service = !last && attempts === 1 ? (0,neighbours/* otherServiceMeant */.tv)(requested, firstPass.observed.hosts) : undefined;
 		const next = service
-			? await guessFromUnits(withServiceName(asked, service), sessions)
-			: (0,kept_inputs/* fillUnsetInputs */.uC)(withServiceName(asked, desired.layout.serviceName), firstPass.observed);
+			? await guessFromUnits(withServiceName(requested, service), sessions)
+			: (0,kept_inputs/* fillUnsetInputs */.uC)(withServiceName(requested, desired.layout.serviceName), firstPass.observed);
 		if (!(0,kept_inputs/* needsAnotherPass */.aW)(desired, next))
 			return { desired: next, firstPass };
-		if (passes === MAX_PASSES)
+		if (attempts === MAX_ATTEMPTS)
 			return { desired, firstPass };
 		desired = next;
 	}
 };
-const formerPlaces = (desired, { hosts }) => {
+const formerLayoutToSearch = (desired, { hosts }) => {
 	if (desired.operation !== 'deploy')
 		return undefined;
 	const peerPort = (0,neighbours/* peerPortOfServiceToRename */.No)(desired, hosts);
@@ -15235,11 +15235,11 @@ const formerPlaces = (desired, { hosts }) => {
 	const moves = hosts.some(({ process, service }) => process && (0,old_unit/* hasOtherPlaces */.Zd)(service.unit?.text ?? '', desired.layout));
 	return moves ? { serviceName: desired.layout.serviceName } : undefined;
 };
-const withNewLayoutFacts = async (asked, found) => {
+const withNewLayoutFacts = async (requested, found) => {
 	const { hosts } = found.observed;
 	const { serviceName } = found.desired.layout;
-	const named = (0,kept_inputs/* withNames */.B1)(withServiceName(asked, serviceName), hosts.map(({ member }) => member));
-	const kept = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...named, ownLayout: true }, found.observed);
+	const named = (0,kept_inputs/* withNames */.B1)(withServiceName(requested, serviceName), hosts.map(({ member }) => member));
+	const filled = (0,kept_inputs/* fillUnsetInputs */.uC)({ ...named, ownLayout: true }, found.observed);
 	const observe = async (desired) => ({
 		desired,
 		sites: found.sites.map((site) => (0,locate_sites/* makeSite */.KK)(site, desired, site.discovery)),
@@ -15248,15 +15248,15 @@ const withNewLayoutFacts = async (asked, found) => {
 			hosts: await Promise.all(hosts.map((host, index) => withNewLayoutFactsOfHost(desired, host, found.sites[index]))),
 		},
 	});
-	const first = await observe(kept);
-	const isChosen = (0,cluster_desired/* isGiven */.qR)(asked, 'ca-dir') || (0,present_members/* presentMembers */.P6)(kept, hosts).some(({ isOurs }) => isOurs);
+	const first = await observe(filled);
+	const isChosen = (0,cluster_desired/* isGiven */.qR)(requested, 'ca-dir') || (0,present_members/* presentMembers */.P6)(filled, hosts).some(({ isOurs }) => isOurs);
 	// The default directory is often Kubernetes' own.
 	const isTaken = ({ destination, ...host }) => destination !== undefined &&
-		(((0,obstacles/* hasOtherCa */.vu)(kept, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(kept, host)) ||
+		(((0,obstacles/* hasOtherCa */.vu)(filled, destination) && !(0,obstacles/* keepsTlsFiles */.xA)(filled, host)) ||
 			(destination.exposed ?? []).some(({ of }) => of === 'ca'));
 	return isChosen || !first.observed.hosts.some(isTaken)
 		? first
-		: observe({ ...kept, layout: { ...kept.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
+		: observe({ ...filled, layout: { ...filled.layout, caDir: (0,neighbours/* separateCaDir */.P6)(serviceName) } });
 };
 const withNewLayoutFactsOfHost = async (desired, host, session) => {
 	if (host.adopted === undefined)
@@ -15275,4 +15275,4 @@ const withNewLayoutFactsOfHost = async (desired, host, session) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -18,6 +18,7 @@ exports.modules = {
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _time_format_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(56622);
+// The context that stage executors receive, and their helpers for working on several hosts at once.
 
 
 const itemsWithHosts = ({ hosts }, items) => items.map((item) => {
@@ -37,8 +38,8 @@ const onAllHosts = async (hosts, state, work, signal) => {
 		throw withState(error, state);
 	}
 };
-const awaitAll = async (works, { where, signal }) => {
-	const outcomes = await Promise.allSettled(works);
+const awaitAll = async (promises, { where, signal }) => {
+	const outcomes = await Promise.allSettled(promises);
 	const reasons = outcomes.flatMap((outcome) => outcome.status === 'rejected' ? [outcome.reason] : []);
 	// Work that a cancel prevented is not listed next to real failures.
 	const stopped = reasons.filter((reason) => signal.aborted && reason === signal.reason);
@@ -57,9 +58,9 @@ const awaitAll = async (works, { where, signal }) => {
 		cause: new AggregateError(failed),
 	});
 };
-const awaitAllThenThrowFirst = async (works) => {
-	await Promise.allSettled(works);
-	return Promise.all(works);
+const awaitAllThenThrowFirst = async (promises) => {
+	await Promise.allSettled(promises);
+	return Promise.all(promises);
 };
 const logDuration = async ({ say }, { member }, what, work) => {
 	const start = performance.now();
@@ -406,7 +407,7 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   O: function() { return /* binding */ credentialsFor; },
-/* harmony export */   i: function() { return /* binding */ triesCertificates; }
+/* harmony export */   n: function() { return /* binding */ testsCertificateLogins; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _pki_issue_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(79863);
@@ -416,8 +417,8 @@ const unfinishedTurnWarnings = (desired, observed) => (0,_state_unfinished_turns
 
 
 
-const triesCertificates = ({ inputs }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword);
-const trialPairFor = async (run, { name, usesPassword }) => {
+const testsCertificateLogins = ({ inputs }, stages) => (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_3__/* .membersIn */ .Jp)(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword);
+const issueTestPair = async (run, { name, usesPassword }) => {
 	const { authority, issuer, desired } = run.inputs;
 	if (issuer) {
 		const request = {
@@ -440,7 +441,7 @@ const credentialsFor = async (run, stages, state) => {
 	const credentials = [];
 	for (const user of desired.users ?? []) {
 		const password = () => user.name === desired.etcdUser ? secrets.etcdPassword : (secrets.userPasswords.get(user.name) ?? '');
-		const pair = await (needsPairs ? trialPairFor(run, user) : undefined)?.catch((error) => {
+		const pair = await (needsPairs ? issueTestPair(run, user) : undefined)?.catch((error) => {
 			throw error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR ? error.withState(state) : error;
 		});
 		credentials.push({ user, ...(user.usesPassword && { password }), ...(pair && { pair }) });
@@ -612,11 +613,11 @@ var versions = __webpack_require__(80572);
 
 
 
-const releaseAdvice = (asked, observed, { plan, target }) => {
-	const version = asked.release.version || target.release.version;
+const releaseAdvice = (requested, observed, { plan, target }) => {
+	const version = requested.release.version || target.release.version;
 	const warning = (0,etcd/* releaseWarning */.SN)(version);
 	if (warning !== undefined)
-		return asked.release.version === '' ? warning : undefined;
+		return requested.release.version === '' ? warning : undefined;
 	const isNew = installs(plan, version) && !(0,versions/* servedVersions */.RI)(observed).includes(version);
 	return isNew ? describeMissingFixes(version) : undefined;
 };
@@ -655,44 +656,44 @@ const describeMissingFixes = (version) => {
 const planFrom = ({ inputs, startedAt }, observed) => 
 // A new cluster gets its own token, so that it is never mistaken for an earlier one at these addresses.
 (0,make_plan/* planRun */.nY)(inputs.desired, observed, { now: startedAt, newToken: (0,external_node_crypto_.randomBytes)(16).toString('hex') });
-const decideNextStep = (run, observed, done, planned = planFrom(run, observed)) => {
-	const asked = run.inputs.desired;
+const decideNextStep = (run, observed, previous, planned = planFrom(run, observed)) => {
+	const requested = run.inputs.desired;
 	const { plan, target } = planned;
 	if (plan.kind === 'blocked') {
 		publishPlan(run, observed, planned);
-		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(done?.plan));
+		throw (0,blocked/* blockedFailure */.Lg)(plan, (0,blocked/* describeStateBeforeStep */.OE)(previous?.plan));
 	}
 	const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] };
 	const leftovers = (0,stage/* stagesBeforeReplan */.tX)(plan.stages);
-	if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
-		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. Leaving
-		// it to a host's timer is no alternative, because the last member of a minor upgrade cannot go back.
+	if (requested.mode === 'do' && leftovers.length < plan.stages.length) {
+		// This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
+		// be left to a host's timer, because the last member of a minor upgrade cannot be rolled back.
 		for (const { title, reason } of (0,plan_steps/* stageLines */.io)(leftovers))
 			run.ci.info(`${title}: ${reason}`);
 		run.ci.info('the rest is planned after that');
 		return decision;
 	}
 	const isShownLater = run.inputs.asksAgain === true && run.progress.changed;
-	if (done === undefined) {
+	if (previous === undefined) {
 		const approved = (0,expected_plan/* approvedPlan */.X)(run, observed, { plan, target });
 		const digest = !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan });
 		if (!approved)
-			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, asked);
+			throw (0,refused_digest/* refusedDigestFailure */.r)(plan, digest, requested);
 		return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true };
 	}
-	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), done.remaining);
+	const comparison = (0,compare/* compareWithShown */.X)((0,make_plan/* firstStep */.VB)(plan, target), previous.remaining);
 	if (comparison.kind === 'as-shown') {
 		const limited = (0,deletions/* limitedToShown */.PR)(plan, comparison.match);
 		printNextStep(run, (0,make_plan/* firstStep */.VB)(limited, target));
 		return { plan: limited, target, remaining: comparison.remaining };
 	}
-	if (done.plan.openEnd === undefined)
+	if (previous.plan.openEnd === undefined)
 		for (const difference of comparison.differences)
 			run.ci.info(`not in the plan that was shown: ${difference}`);
 	if (!isShownLater)
 		publishPlan(run, observed, planned);
-	if (asked.expectPlan !== '')
-		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, done.plan);
+	if (requested.expectPlan !== '')
+		throw (0,blocked/* unapprovedStepFailure */.Fz)(comparison.differences, previous.plan);
 	return { ...decision, isPublished: true };
 };
 const printNextStep = ({ ci }, step) => {
@@ -706,30 +707,36 @@ const printNextStep = ({ ci }, step) => {
 };
 const publishPlan = (run, observed, planned) => {
 	const { ci, inputs, progress, startedAt } = run;
-	const [{ target }, { desired: asked, origins }] = [planned, inputs];
-	const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, asked, observed), { asked, observed, origins });
+	const [{ target }, { desired: requested, origins }] = [planned, inputs];
+	const plan = withOrigins((0,host_notices/* withHostNotices */.m)(planned.plan, requested, observed), {
+		asked: requested,
+		observed,
+		origins,
+	});
 	progress.plan = (0,plan_plan/* shownPlan */.vJ)(plan);
-	progress.recorded = (0,record/* recordFacts */.rO)(asked, observed, startedAt);
+	progress.recorded = (0,record/* recordFacts */.rO)(requested, observed, startedAt);
 	for (const line of planned.logLines)
 		ci.info(line);
 	const running = observed.cluster?.statuses?.map(({ version }) => version) ?? [];
-	if (plan.kind === 'blocked' && origins?.['version'] && (0,upgrade/* staleVersionAdvice */.Gd)(asked.release.version, running))
+	if (plan.kind === 'blocked' &&
+		origins?.['version'] &&
+		(0,upgrade/* staleVersionAdvice */.Gd)(requested.release.version, running))
 		ci.info(`version comes from ${origins['version']}`);
-	const advice = releaseAdvice(asked, observed, planned);
+	const advice = releaseAdvice(requested, observed, planned);
 	if (advice !== undefined)
 		ci.warning(advice);
 	if (plan.kind === 'blocked') {
-		for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(asked, observed))
+		for (const warning of (0,unfinished_turns/* unfinishedTurnWarnings */.g)(requested, observed))
 			ci.warning(warning);
 		return '';
 	}
-	const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info;
-	if (asked.mode !== 'plan')
+	const print = requested.operation === 'backup' && requested.mode === 'do' ? ci.debug : ci.info;
+	if (requested.mode !== 'plan')
 		print(plan.summary);
-	for (const line of (0,lines/* overviewLines */.rt)(plan, asked))
+	for (const line of (0,lines/* overviewLines */.rt)(plan, requested))
 		print(line);
-	// A deploy gives the warnings of a later step when it gets there.
-	const steps = asked.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
+	// A deploy prints the warnings of a later step when it reaches that step.
+	const steps = requested.mode === 'plan' ? [plan, ...(0,plan_plan/* stepsIn */.FZ)(plan)] : [plan];
 	for (const warning of (0,plan_steps/* mergeMessages */.jw)(steps.flatMap(({ warnings = [] }) => warnings)))
 		ci.warning(warning);
 	for (const line of (0,lines/* planDetailLines */.WV)(plan))
@@ -815,12 +822,12 @@ const approvedPlan = (run, observed, planned) => {
 	return deletions && (0,steps_deletions/* limitedTo */.sp)(planned.plan, deletions);
 };
 const approvedWithoutPasswords = ({ inputs: { desired }, startedAt }, observed) => {
-	const blind = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
-	if (blind === undefined)
+	const withoutPasswords = (0,plan_users/* withoutComparedPasswords */.MH)(observed);
+	if (withoutPasswords === undefined)
 		return undefined;
-	const { plan, target } = (0,make_plan/* planRun */.nY)(desired, blind, { now: startedAt });
+	const { plan, target } = (0,make_plan/* planRun */.nY)(desired, withoutPasswords, { now: startedAt });
 	return plan.kind === 'ready'
-		? (0,approval/* approvedDeletions */.n)(desired.expectPlan, { plan, target }, desired, blind)
+		? (0,approval/* approvedDeletions */.n)(desired.expectPlan, { plan, target }, desired, withoutPasswords)
 		: undefined;
 };
 
@@ -960,7 +967,7 @@ const adoptedFilesAfterStep = ({ operation, roll }, { plan, observed }, name) =>
 		return adopted?.configChangedSince ? undefined : adopted;
 	return { ...adopted, override: { config: { path: (0,paths/* overridePaths */.zY)(adopted.layout).config, lines } } };
 };
-const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
+const checkSettingsInEffect = ({ inputs: { desired } }, step, endpoints) => Promise.all(step.sites.map(async (site) => {
 	const { member } = site;
 	const [running, quotaBytes] = await Promise.all([
 		(0,network/* readRunningFacts */.je)(site).catch(() => undefined),
@@ -968,14 +975,14 @@ const checkSettingsInForce = ({ inputs: { desired } }, step, endpoints) => Promi
 		endpoints.find(({ name }) => name === member)?.dbSizeQuota || (0,loopback/* readQuota */.$s)(site, verify_settings_METRICS_MS),
 	]);
 	const adopted = adoptedFilesAfterStep(desired, step, member);
-	// Without its variables, a setting that one of them makes would seem to be ignored.
+	// Without etcd's environment, a setting that a variable makes would seem to be ignored.
 	const settings = running?.environment?.process && (0,settings_settings/* knownSettings */.Xd)({ ...running, ...(adopted && { adopted }) });
 	// The plan of a deploy has warned already.
 	const warnings = desired.operation === 'deploy' ? [] : (0,weak_settings/* settingWarnings */.YI)(settings ?? []);
 	return { member, warnings, ...(0,in_force/* judgeInForce */._1)({ settings, sockets: running?.sockets, quotaBytes }) };
 }));
-const requireSettingsInForce = ({ ci, progress }, effects) => {
-	const merged = (pick) => (0,plan_steps/* mergeMessages */.jw)(effects.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
+const requireSettingsInEffect = ({ ci, progress }, results) => {
+	const merged = (pick) => (0,plan_steps/* mergeMessages */.jw)(results.flatMap((one) => pick(one).map((text) => (0,message/* ofMember */.mB)(one.member, text))));
 	const notes = merged(({ unchecked }) => unchecked.map((what) => `could not check ${what}`)).map(message/* renderMessage */.e4);
 	for (const note of notes)
 		ci.info(note);
@@ -983,7 +990,7 @@ const requireSettingsInForce = ({ ci, progress }, effects) => {
 		progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] };
 	for (const warning of merged(({ warnings }) => warnings))
 		ci.warning(warning);
-	const failed = effects.filter(({ faults }) => faults.length > 0);
+	const failed = results.filter(({ faults }) => faults.length > 0);
 	if (failed.length === 0)
 		return;
 	throw new failure/* Failure */.HR({
@@ -1012,7 +1019,7 @@ const requireSettingsInForce = ({ ci, progress }, effects) => {
 
 
 
-const rollComparison = ({ progress, inputs }, { stages }) => {
+const comparisonAfterRestarts = ({ progress, inputs }, { stages }) => {
 	const last = progress.phases?.at(-1);
 	return (0,stage/* membersIn */.Jp)(stages, 'roll', 'restart', 'reboot').length > 0 &&
 		last?.phase === 'compare data' &&
@@ -1025,17 +1032,17 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 	const isMember = ({ member }) => run.inputs.desired.members.some(({ name }) => name === member);
 	const sites = all.filter(isMember);
 	// These are slow and independent of the verdict, so they are read while the data is compared.
-	let replies;
+	let peerLinks;
 	let certificates;
-	let effects;
+	let settingsChecks;
 	const verify = async () => {
 		const startOtherReads = ({ endpoints }) => {
 			// A plan with nothing before its verdict may end a run whose earlier steps have started members.
 			if ((0,plan_kind/* touchesMembers */.Zt)(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-				effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints);
+				settingsChecks = checkSettingsInEffect(run, { plan, observed, sites }, endpoints);
 			if (plan.stages.length === 0)
 				return;
-			replies = readPeerLinks(endpoints, sites);
+			peerLinks = readPeerLinks(endpoints, sites);
 			if (!changesTlsFiles(plan))
 				return;
 			certificates = (0,expiry/* readMemberPems */.Oq)(sites);
@@ -1043,22 +1050,22 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 			certificates.catch(() => undefined);
 		};
 		const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
-			compared: plan.stages.length === 0 ? (0,data/* observedComparison */.KQ)(observed) : rollComparison(run, plan),
+			compared: plan.stages.length === 0 ? (0,data/* observedComparison */.KQ)(observed) : comparisonAfterRestarts(run, plan),
 			details: async ({ verdict }) => {
 				startOtherReads(verdict);
 				return (0,raft_members/* findRaftMismatches */.N)(verdict, sites);
 			},
 		});
-		await (0,check/* gateOnHealth */.zf)(run, { ...collector, timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites) });
+		await (0,check/* requireHealthy */.FE)(run, { ...collector, timeReads: (0,read_latency/* readTimerOverSsh */.Ch)(run.inputs.desired, sites) });
 		// If no member was started or got a new certificate, the plan has already warned about missing links.
 		if ((0,plan_kind/* touchesMembers */.Zt)(plan))
-			await requirePeerLinks(run, sites, replies);
-		requireSettingsInForce(run, (await effects) ?? []);
+			await requirePeerLinks(run, sites, peerLinks);
+		requireSettingsInEffect(run, (await settingsChecks) ?? []);
 	};
 	const close = async () => {
 		if (plan.stages.length === 0)
 			await verify();
-		(0,expiry/* noteCertificateDays */.fg)(run, (await certificates) ??
+		(0,expiry/* recordCertificateExpiry */.K2)(run, (await certificates) ??
 			observed.hosts
 				.filter(isMember)
 				.map((host) => (0,expiry/* observedPems */.EG)(host, sites.find(({ member }) => member === host.member)?.discovery)));
@@ -1104,39 +1111,39 @@ const finalChecks = (run, { plan, observed, sites: all }) => {
 
 
 
-const withCluster = (asked, work) => {
-	const { operation, mode } = asked.inputs.desired;
+const withCluster = (initialRun, work) => {
+	const { operation, mode } = initialRun.inputs.desired;
 	// Only the service and its files show whether a member would start again.
 	if (!_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .OPERATIONS */ .xb[operation].configuresMembers && !(0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_0__/* .isRestartOperation */ .fp)(operation)) {
-		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(asked, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
+		return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocatedMembers */ .uA)(initialRun, (run, sites, cleanupSites) => work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })));
 	}
-	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(asked, (sessions, cleanupSessions) => {
-		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(asked, sessions);
-		const observeCluster = () => asked.part(TITLE, async () => {
+	return (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withSessions */ .sH)(initialRun, (sessions, cleanupSessions) => {
+		const find = (0,_locate_for_changes_js__WEBPACK_IMPORTED_MODULE_8__/* .newMemberFinder */ .P)(initialRun, sessions);
+		const observeCluster = () => initialRun.group(TITLE, async () => {
 			const { desired, ...found } = await find();
 			const { sites } = found;
-			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, asked.inputs.secrets.userPasswords);
-			logHosts(asked, observed);
-			logCluster(asked, observed);
+			const observed = await (0,_observe_users_js__WEBPACK_IMPORTED_MODULE_4__/* .withUsersSeen */ .Y$)(desired, found, initialRun.inputs.secrets.userPasswords);
+			logHosts(initialRun, observed);
+			logCluster(initialRun, observed);
 			return {
-				run: (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .runFor */ .PJ)(asked, desired),
+				run: (0,_run_js__WEBPACK_IMPORTED_MODULE_10__/* .withDesired */ .Be)(initialRun, desired),
 				sites,
 				cleanupSites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .overSessions */ .ok)(sites, cleanupSessions),
 				observed,
 			};
 		});
-		const guess = { run: asked, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(asked.inputs.desired, sessions).sites };
-		return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work);
+		const guess = { run: initialRun, sites: (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locatedByInputs */ .r1)(initialRun.inputs.desired, sessions).sites };
+		return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work);
 	});
 };
 const TITLE = 'Inspect the hosts';
-const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locksOf */ .aZ)({ desired: run.inputs.desired, sites });
+const requiredLocks = ({ run, sites }) => (0,_locate_sites_js__WEBPACK_IMPORTED_MODULE_9__/* .locksToTake */ .Rw)({ desired: run.inputs.desired, sites });
 const lockNames = (lockable) => requiredLocks(lockable)
 	.map(({ serviceName }) => serviceName)
 	.join();
-const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
+const runWithLocks = async (guess, observeCluster, work, isFirstGuess = true) => {
 	const state = { wasLocked: false };
-	const better = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
+	const corrected = await (0,_sessions_js__WEBPACK_IMPORTED_MODULE_11__/* .withLocks */ .X6)(guess.run, requiredLocks(guess), async () => {
 		state.wasLocked = true;
 		const first = await observeCluster();
 		if (lockNames(first) !== lockNames(guess))
@@ -1145,7 +1152,7 @@ const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
 		await (0,_ending_why_it_failed_js__WEBPACK_IMPORTED_MODULE_7__/* .withFailureExplained */ .jz)(first.run, first.sites, () => work(async () => unused.pop() ?? observeCluster()));
 		return undefined;
 	}).catch(async (error) => {
-		// If only a port names the cluster, the lock that was refused may be that of another one.
+		// If only a port identifies the cluster, the refused lock may belong to another cluster.
 		const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces;
 		if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined)
 			throw error;
@@ -1154,19 +1161,19 @@ const workLocked = async (guess, observeCluster, work, isFirstGuess = true) => {
 			throw error;
 		return unlocked;
 	});
-	if (better === undefined)
+	if (corrected === undefined)
 		return;
 	if (isFirstGuess)
-		return workLocked(better, observeCluster, work, false);
+		return runWithLocks(corrected, observeCluster, work, false);
 	throw new _failure_js__WEBPACK_IMPORTED_MODULE_2__/* .Failure */ .HR({
 		what: 'the service that runs the members changed during this run',
 		state: 'this run changed nothing',
 		...(0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .retryWithOtherInputs */ .OC)('set service-name'),
 	});
 };
-const observeHosts = (run, sites) => run.part(TITLE, async () => {
+const observeHosts = (run, sites) => run.group(TITLE, async () => {
 	const observed = await (0,_observe_observe_js__WEBPACK_IMPORTED_MODULE_3__/* .observe */ .lB)(run.inputs.desired, sites);
-	// Found members were described when they were found.
+	// Members that a search found were logged by that search.
 	if (!sites.some(({ discovery }) => discovery))
 		logHosts(run, observed);
 	logCluster(run, observed);
@@ -1194,10 +1201,10 @@ const logCluster = ({ ci, progress }, observed) => {
 const clusterLines = ({ cluster, silent = [], }) => {
 	const refusing = silent.filter(({ reason }) => (0,_cluster_status_answers_js__WEBPACK_IMPORTED_MODULE_1__/* .authenticationRefusal */ .dz)(reason) !== undefined);
 	const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found';
-	const without = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
+	const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered;
 	return [
 		...silent.map((one) => `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`),
-		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : without,
+		cluster ? `${(0,_cluster_observed_js__WEBPACK_IMPORTED_MODULE_12__/* .clusterNamed */ .Q)(cluster.clusterId)} answers` : noCluster,
 	];
 };
 const describeMissingData = (host) => host.moving
@@ -1223,4 +1230,4 @@ const summarizeHost = (host) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');

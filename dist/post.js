@@ -4697,7 +4697,7 @@ const digestFailure = (what, sha256, expected, why) => new Failure({
 
 
 
-const PUBLIC_FOLDER = 'etcd-deploy-public-';
+const PUBLIC_DIR_PREFIX = 'etcd-deploy-public-';
 const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
 	if (!finished) {
 		ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
@@ -4706,21 +4706,21 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
 	}
 	const removed = [
 		...(await removeUnfinishedCacheFiles(cacheDir, partial)),
-		...(await removePublicFolders(tempDir)),
+		...(await removePublicDirs(tempDir)),
 	];
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
-const removePublicFolders = async (tempDir) => {
-	const left = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
-	for (const name of left)
+const removePublicDirs = async (tempDir) => {
+	const names = (await (0,external_node_fs_promises_namespaceObject.readdir)(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX));
+	for (const name of names)
 		await (0,external_node_fs_promises_namespaceObject.rm)((0,external_node_path_namespaceObject.join)(tempDir, name), { recursive: true, force: true });
-	return left;
+	return names;
 };
 const STALE_MS = (/* unused pure expression or super */ null && (24 * 3_600_000));
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
 		{ folder: cacheDir, prefix: PARTIALS },
-		{ folder: tempDir, prefix: PUBLIC_FOLDER },
+		{ folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
 	];
 	for (const { folder, prefix } of kinds) {
 		const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix));

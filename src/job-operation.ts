@@ -42,7 +42,7 @@ export const runOperation = async (job: Job, { yes }: CommandLine): Promise<Oper
   })
   const { signal, abort } = cancellation
   const start = (inputs: Inputs, log = ci): Run =>
-    (run = newRun({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }))
+    (run = newRun({ ci: log, inputs, environment: place, startedAt, signal, abort, keepSecret }))
   const perform = async (): Promise<void> => {
     const clusterName = source.cluster?.name
     if (isInCi(process.env)) {

@@ -11,9 +11,9 @@ import type { Outcome } from './report/outcome.js'
 import { redactAll } from './report/redact.js'
 import { isCancelled } from './run/ending/cancel.js'
 import { publishOutcome } from './run/ending/finish.js'
-import { adviseAfterApprovedRun } from './run/ending/spent-approval.js'
-import { failIfApprovalIsVoid, sendNotification } from './run/forge.js'
-import { outcomeOf } from './run/run.js'
+import { adviseAfterApprovedRun } from './run/ending/outdated-approval.js'
+import { failIfApprovalIsInvalid, sendNotification } from './run/forge.js'
+import { buildOutcome } from './run/run.js'
 import { commandBuilder } from './terminal/next-command.js'
 import { visible } from './text.js'
 
@@ -30,10 +30,10 @@ export const reportResult = async (
   const { run, signal } = result
   const { redact } = job.keeper
   const { failure, commandFor } = withNextRun(job, commandLine, result)
-  const outcome = outcomeOf({
+  const outcome = buildOutcome({
     run,
     startedAt,
-    place,
+    environment: place,
     failure,
     cancelled: isCancelled(signal),
     warnings: annotations.warnings,
@@ -52,7 +52,7 @@ export const reportResult = async (
   ci.state(STATE.finished, 'true')
   if (system === 'github') {
     await sendNotification(ci, source, redacted, errorText, signal)
-    await failIfApprovalIsVoid(ci, source, redacted, { signal, redact })
+    await failIfApprovalIsInvalid(ci, source, redacted, { signal, redact })
   }
   annotations.end()
   if (commandLine.json) process.stdout.write(visible(renderReportJson(redacted, outputs)))

@@ -4,10 +4,10 @@ import { holdsResults } from './ci/files.js'
 import { isInCi, isStartedAtTerminal, type System } from './ci/port.js'
 import { githubRunUrl } from './ci/run-url.js'
 import { expandTilde } from './inputs/tilde.js'
-import type { RunPlace } from './run/run.js'
+import type { RunEnvironment } from './run/run.js'
 
 /** The environment of a run, and the location of its results. */
-export interface Place extends RunPlace {
+export interface Place extends RunEnvironment {
   /**
    * The folder for the report and any result files. Undefined at a terminal, unless one was requested or the
    * working directory has earlier results, which would otherwise go stale.

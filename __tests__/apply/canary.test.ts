@@ -2,7 +2,12 @@ import fc from 'fast-check'
 import { spawnSync } from 'node:child_process'
 import { resolve } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { type Canary, canaryInterval, type CanaryOptions, startCanary } from '../../src/apply/canary.js'
+import {
+  type WriteProbe,
+  writeProbeInterval,
+  type WriteProbeOptions,
+  startWriteProbe,
+} from '../../src/apply/write-probe.js'
 import {
   writeGapSoFar,
   newWriteGaps,
@@ -13,7 +18,7 @@ import {
   type WriteGaps,
 } from '../../src/apply/write-gaps.js'
 
-const running: Canary[] = []
+const running: WriteProbe[] = []
 afterEach(() => Promise.all(running.splice(0).map((canary) => canary.stop())))
 
 /** An in-memory cluster of leases and keys, whose members can refuse requests or hang. */
@@ -34,7 +39,7 @@ const cluster = (size: number) => {
     if (state.error !== '') throw new Error(state.error)
     return work()
   }
-  const endpoints: CanaryOptions['endpoints'] = members.map((member) => ({
+  const endpoints: WriteProbeOptions['endpoints'] = members.map((member) => ({
     member: member.name,
     ping: () => member.queue,
     close: () => (state.closed += 1),
@@ -64,11 +69,11 @@ const cluster = (size: number) => {
   return { leases, keys, members, endpoints, state }
 }
 
-const begin = async (options: CanaryOptions): Promise<Canary> => {
-  const start = await startCanary({ everyMs: 2, tryMs: 200, ...options })
+const begin = async (options: WriteProbeOptions): Promise<WriteProbe> => {
+  const start = await startWriteProbe({ everyMs: 2, tryMs: 200, ...options })
   if (start.kind !== 'running') throw new Error(`${start.kind}: ${start.reason}`)
-  running.push(start.canary)
-  return start.canary
+  running.push(start.writeProbe)
+  return start.writeProbe
 }
 const puts = (member: { readonly puts: number } | undefined, count: number): Promise<void> =>
   vi.waitFor(() => expect(member?.puts ?? 0).toBeGreaterThanOrEqual(count), 10_000)
@@ -204,7 +209,7 @@ describe('the write probe that runs during a rolling restart', () => {
   ])('does not start after the error "%s" (%s)', async (error, kind) => {
     const { endpoints, state } = cluster(2)
     state.error = error
-    const start = await startCanary({ endpoints })
+    const start = await startWriteProbe({ endpoints })
     expect(start).toMatchObject({ kind, reason: expect.stringContaining(`etcd-1: ${error}`) as unknown })
     expect(state.closed).toBe(2)
   })
@@ -228,10 +233,10 @@ describe('the write probe that runs during a rolling restart', () => {
   })
 
   it('does not keep the Node process alive', () => {
-    const module = resolve(import.meta.dirname, '../../src/apply/canary.ts')
-    const code = `import { startCanary } from ${JSON.stringify(module)}
+    const module = resolve(import.meta.dirname, '../../src/apply/write-probe.ts')
+    const code = `import { startWriteProbe } from ${JSON.stringify(module)}
       const writer = { grant: async () => '1', put: async () => {}, revoke: async () => {} }
-      const main = async () => console.log((await startCanary({ endpoints: [{ member: 'm', writer, close: () => {} }] })).kind)
+      const main = async () => console.log((await startWriteProbe({ endpoints: [{ member: 'm', writer, close: () => {} }] })).kind)
       void main()`
     const tsx = resolve(import.meta.dirname, '../../node_modules/.bin/tsx')
     const { stdout, status } = spawnSync(tsx, ['-e', code], { encoding: 'utf8', timeout: 60_000 })
@@ -325,5 +330,5 @@ it.each([
   [9, undefined, 75],
   [9, 2000, 25],
 ])('with %i members and max-write-gap %s, the write probe writes every %i ms', (size, maxWriteGapMs, ms) =>
-  expect(canaryInterval({ members: Array(size), roll: { maxWriteGapMs } } as never)).toBe(ms),
+  expect(writeProbeInterval({ members: Array(size), roll: { maxWriteGapMs } } as never)).toBe(ms),
 )

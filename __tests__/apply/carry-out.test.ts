@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { carryOut } from '../../src/apply/carry-out.js'
+import { applyStages } from '../../src/apply/apply-stages.js'
 import type { ApplyContext } from '../../src/apply/context.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import { planRun } from '../../src/plan/make-plan.js'
@@ -40,7 +40,7 @@ const recorded = async (
     (_, { label }) => ({ stdout: label.startsWith('inspect') ? ACTIVE : '' }),
     plan,
   )
-  await carryOut('deploy', choose(stagesBeforeReplan(plan.stages)), {
+  await applyStages('deploy', choose(stagesBeforeReplan(plan.stages)), {
     ...context,
     credentials: [],
     desired,
@@ -95,7 +95,7 @@ describe('the write probe during the preparation', () => {
         start: async () => void events.push('start'),
         stop: async () => void events.push('stop'),
       },
-      part: (title) => {
+      group: (title) => {
         events.push(title)
         return title === failsIn ? Promise.reject(new Error('failed')) : Promise.resolve(undefined as never)
       },
@@ -166,7 +166,7 @@ describe('applying a plan', () => {
     const staging: Stage = { kind: 'staging', items: [{ member: w.names[0]!, parts: ['unit'], reason: '' }] }
     const reason = new Error('the run was cancelled')
     await expect(
-      carryOut('deploy', [staging], { ...context, credentials: [], part: () => Promise.reject(reason) }),
+      applyStages('deploy', [staging], { ...context, credentials: [], group: () => Promise.reject(reason) }),
     ).rejects.toBe(reason)
     expect(ran).toEqual(w.names.map((name) => `${name}: remove the files staged for the member`))
   })
@@ -177,7 +177,7 @@ describe('applying a plan', () => {
       titles.push(title)
       return work()
     }
-    for (const world of Object.values(WORLDS)) await recorded(world, undefined, { part })
+    for (const world of Object.values(WORLDS)) await recorded(world, undefined, { group: part })
     expect(titles).toEqual([
       'Fetch the release',
       'Bootstrap the cluster',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { leftoversTask, memberTask, renewalTask, rollTask } from '../../src/apply/tasks.js'
+import { unconfirmedChangesTask, memberTask, renewalTask, rollingRestartTask } from '../../src/apply/tasks.js'
 import type { Observed } from '../../src/cluster/observed.js'
 import type { Stage } from '../../src/plan/stage.js'
 import { changed, statuses } from '../plan/change/worlds.js'
@@ -13,7 +13,7 @@ const stages: readonly Stage[] = [
 
 describe('the task that a plan hands to the rolling restart', () => {
   it('marks the members that the plan restarts and the members left unconfirmed', () => {
-    const { members, act } = rollTask({ desired: w.desired, observed, plan: { stages } })
+    const { members, act } = rollingRestartTask({ desired: w.desired, observed, plan: { stages } })
     expect(members.map(({ name, roll, unconfirmed }) => [name, roll, unconfirmed])).toEqual([
       [first, false, false],
       [second, false, true],
@@ -25,7 +25,10 @@ describe('the task that a plan hands to the rolling restart', () => {
   it('marks the members that the plan saw down, for a restart and for a renewal', () => {
     const seen = changed({}, { cluster: { ...w.cluster, statuses: statuses().slice(0, 2) } })
     const input = { desired: w.desired, observed: seen, plan: { stages } }
-    for (const { members } of [rollTask(input), renewalTask(input, [{ member: third, reason: '' }])])
+    for (const { members } of [
+      rollingRestartTask(input),
+      renewalTask(input, [{ member: third, reason: '' }]),
+    ])
       expect(members.filter(({ wasDown }) => wasDown).map(({ name }) => name)).toEqual([third])
   })
 
@@ -33,7 +36,9 @@ describe('the task that a plan hands to the rolling restart', () => {
     const [listed, ...others] = w.cluster.members
     const cluster = { ...w.cluster, members: [{ ...listed!, isLearner: true }, ...others] }
     const votes = (seen: Observed) =>
-      rollTask({ desired: w.desired, observed: seen, plan: { stages } }).members.map((of) => of.votes)
+      rollingRestartTask({ desired: w.desired, observed: seen, plan: { stages } }).members.map(
+        (of) => of.votes,
+      )
     expect(votes({ ...observed, cluster })).toEqual([false, true, true])
     expect(votes({ ...observed, cluster: undefined })).toEqual([true, true, true])
   })
@@ -41,7 +46,7 @@ describe('the task that a plan hands to the rolling restart', () => {
   it('expects no quorum if the plan renews certificates to restore it', () => {
     const items = [{ member: first, reason: '', cutOff: true }]
     const actWith = (...kinds: readonly ('certificates' | 'verify')[]) =>
-      leftoversTask({
+      unconfirmedChangesTask({
         desired: w.desired,
         observed,
         plan: { stages: kinds.map((kind) => ({ kind, items })) },

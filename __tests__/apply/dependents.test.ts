@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ApplyContext } from '../../src/apply/context.js'
-import { waitingForDependentUnits } from '../../src/apply/dependents.js'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import { withDependentUnitChecks } from '../../src/apply/dependents.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import type { Command } from '../../src/ssh/port.js'
 import { desiredOf } from '../etcd/desired.fixture.js'
 import { failureOf, POLICY, setUp } from '../engine/rolling.fixture.js'
@@ -28,8 +28,8 @@ const afterFailedRun = (stateAfterStart: string) => {
   } as unknown as ApplyContext
   const roll = (...names: readonly string[]) => {
     const members = task.members.map((member) => ({ ...member, roll: names.includes(member.name) }))
-    const engine = waitingForDependentUnits(context, rollEngine)
-    return engine({ ...task, members }, POLICY, run.world, run.signal, ROLL_RULES, {})
+    const engine = withDependentUnitChecks(context, rollingRestartEngine)
+    return engine({ ...task, members }, POLICY, run.world, run.signal, DEFAULT_RULES, {})
   }
   return { cluster, roll, calls }
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { clearStagedOnFailure } from '../../src/apply/carry-out.js'
+import { clearStagedOnFailure } from '../../src/apply/apply-stages.js'
 import { siteOf } from '../host/site.js'
 import { names } from '../plan/world.js'
 

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
-import { withAllScopes } from '../../src/apply/restore-work.js'
+import { withAllScopes } from '../../src/apply/restore-state.js'
 
 it.each([
   [['a', 'b'], 'open a, open b, work a+b, close a, close b, resolved'],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { sshDriver } from '../../src/apply/ssh-driver.js'
 import { FAST_HASH_BYTES, DIVERGED_NEXT } from '../../src/cluster/status/divergence.js'
-import type { ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
 import type { CommandResult } from '../../src/ssh/port.js'
 import { failureOf, setUp } from '../engine/rolling.fixture.js'
 import { desiredOf } from '../etcd/desired.fixture.js'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ApplyContext } from '../../src/apply/context.js'
-import { membersToAsk } from '../../src/apply/stages/save-snapshots.js'
+import { membersToQuery } from '../../src/apply/stages/save-snapshots.js'
 import * as w from '../plan/world.js'
 
 const OLD = w.desired.layout.dataDir
@@ -19,6 +19,6 @@ describe('the raft snapshot of a host whose unit names an old data directory', (
       hosts: [{ member, currentMember: member, site }],
       cleanupSites: [site],
     } as unknown as ApplyContext
-    expect(membersToAsk(context, [{ member: member.name }])[0]!.site.layout.dataDir).toBe(expected)
+    expect(membersToQuery(context, [{ member: member.name }])[0]!.site.layout.dataDir).toBe(expected)
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { judgeSnapshotRevision, restoreDifference } from '../../src/apply/snapshot.js'
+import { checkSnapshotRevision, restoreDifference } from '../../src/apply/snapshot.js'
 
 const member = { hash: '7', compactRevision: '30', revision: '50' }
 
@@ -60,7 +60,7 @@ it.each([
   ],
   ['compares revisions as numbers, not as text', '9', '10', '10', '1', /ends at revision 9/],
 ])('the snapshot revision check %s', async (_, revision, before, after, compacted, expected) => {
-  const age = await judgeSnapshotRevision(revision, {
+  const age = await checkSnapshotRevision(revision, {
     before,
     after,
     compacted: () => Promise.resolve(compacted),

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../src/engine/defragment.js'
-import type { RollListener } from '../../src/engine/port.js'
-import { rollPolicy } from '../../src/run/context/context.js'
-import { WIND_UP_MS } from '../../src/run/ending/cancel.js'
+import type { RolloutListener } from '../../src/engine/driver.js'
+import { rolloutPolicy } from '../../src/run/context/context.js'
+import { SHUTDOWN_MS } from '../../src/run/ending/cancel.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 /** Returns a signal that is aborted once the member's soak has begun, and the listener that does so. */
 const cancelInSoak = (member: string) => {
   const controller = new AbortController()
-  const listener: RollListener = {
+  const listener: RolloutListener = {
     began: (name, phase) => {
       if (name === member && phase === 'soak') controller.abort()
     },
@@ -18,7 +18,7 @@ const cancelInSoak = (member: string) => {
 
 const cancelPolicy = (signal: AbortSignal) => {
   const desired = { health: { timeoutMs: 3000 }, roll: {} }
-  const { pollMs, cancelGraceMs, cancelDeadlineMs } = rollPolicy({ inputs: { desired }, signal } as never)
+  const { pollMs, cancelGraceMs, cancelDeadlineMs } = rolloutPolicy({ inputs: { desired }, signal } as never)
   return { pollMs, cancelGraceMs, cancelDeadlineMs }
 }
 
@@ -31,7 +31,7 @@ const cancelWithSlowRollback = async (kind: AbortSignal) => {
   signal.addEventListener('abort', () => (cancelledAt = world.now()))
   let healthyAt = 0
   const revert = async (member: string) => {
-    await world.revert(member)
+    await world.rollBack(member)
     await world.sleep(cancelledAt + 4000 - world.now())
     healthyAt = world.now() + 2500
   }
@@ -43,7 +43,7 @@ const cancelWithSlowRollback = async (kind: AbortSignal) => {
     return { ...view, members }
   }
   const policy = { soakMs: 120_000, ...cancelPolicy(kind) }
-  const { facts } = await failureOf(go({ revert, observe }, policy, signal, listener))
+  const { facts } = await failureOf(go({ rollBack: revert, observe }, policy, signal, listener))
   return { state: facts.state, tookMs: world.now() - cancelledAt }
 }
 
@@ -64,7 +64,7 @@ describe("a run that is cancelled during a member's soak time", () => {
   it('reports a slow rollback before the deadline for the report, although the member is not healthy yet', async () => {
     const { state, tookMs } = await cancelWithSlowRollback(AbortSignal.abort())
     expect(state).toContain('it was rolled back, but is not healthy yet')
-    expect(tookMs).toBeLessThan(WIND_UP_MS)
+    expect(tookMs).toBeLessThan(SHUTDOWN_MS)
   })
 
   it('stops resending a lost confirmation before the deadline for the report', async () => {
@@ -77,7 +77,7 @@ describe("a run that is cancelled during a member's soak time", () => {
       return Promise.reject(new Error('connection lost'))
     }
     await failureOf(go({ disarm }, cancelPolicy(AbortSignal.abort()), controller.signal))
-    expect(run.world.now() - cancelledAt!).toBeLessThan(WIND_UP_MS)
+    expect(run.world.now() - cancelledAt!).toBeLessThan(SHUTDOWN_MS)
   })
 
   it('waits the whole health-timeout for a slowly rolled-back member after Ctrl-C at a terminal', async () => {

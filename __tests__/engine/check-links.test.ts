@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { judgeCluster, judgeLinks } from '../../src/engine/gates.js'
-import type { RollTask } from '../../src/engine/port.js'
-import { nextMember } from '../../src/engine/work.js'
+import { checkCluster, checkLinks } from '../../src/engine/gates.js'
+import type { RolloutTask } from '../../src/engine/driver.js'
+import { nextMember } from '../../src/engine/state.js'
 import { idOf, IDS, memberOf, NAMES, taskOf, viewOf } from './views.fixture.js'
 
 /** A view with the given outgoing peer connections, such as 'a>bc b>ac c>ab'. Omitted members report none. */
@@ -19,7 +19,7 @@ const viewWith = (links: string, down: readonly string[] = []) =>
     }),
   )
 /** A task in which restarting these members fixes their outgoing links; with a `*`, incoming links too. */
-const mending = (...names: readonly string[]): RollTask => {
+const mending = (...names: readonly string[]): RolloutTask => {
   const task = taskOf('3.5.30')
   const mendedBy = (name: string) =>
     names.includes(`${name}*`) ? 'all' : names.includes(name) ? 'own' : undefined
@@ -104,7 +104,7 @@ describe('the peer connection check of a rolling change', () => {
       { links: 'a>bc b>ac c>', mending: ['b', 'c'], done: ['b'], missed: '' },
     ],
   ])('%s', (_name, { links, down, missed, of, mending: mends = [], done = [], except = [] }) => {
-    const verdict = judgeLinks(viewWith(links, down), {
+    const verdict = checkLinks(viewWith(links, down), {
       members: mending(...mends).members,
       ids: IDS,
       done,
@@ -119,8 +119,8 @@ describe('the peer connection check of a rolling change', () => {
 
 it('the cluster health check fails if the members cannot all reach each other', () => {
   const want = { task: taskOf('3.5.30'), ids: IDS, done: NAMES, except: [] }
-  expect(judgeCluster(viewWith('a>bc b>ac c>ab'), want).ok).toBe(true)
-  const verdict = judgeCluster(viewWith('a>bc b>a c>ab'), want)
+  expect(checkCluster(viewWith('a>bc b>ac c>ab'), want).ok).toBe(true)
+  const verdict = checkCluster(viewWith('a>bc b>a c>ab'), want)
   expect(verdict).toMatchObject({ ok: false, condition: 'links up', member: 'b' })
   expect(verdict.ok || verdict.reason).toMatchInlineSnapshot(
     `"it has no outgoing connection to c; search its journal for "dial", then check firewalls and routes to the peer port of c, and proxy variables in its environment"`,
@@ -129,7 +129,7 @@ it('the cluster health check fails if the members cannot all reach each other', 
 
 it('members whose restart fixes peer links go first, but the leader still goes last', () => {
   const view = viewWith('a>bc b>ac c>')
-  const next = (task: RollTask, done: readonly string[] = []) => nextMember(view, task, done, [])
+  const next = (task: RolloutTask, done: readonly string[] = []) => nextMember(view, task, done, [])
   expect(next(mending('c'))).toMatchObject({ member: 'c' })
   expect(next(mending('c'), ['c'])).toMatchObject({ member: 'b' })
   expect(next(mending('a', 'c'))).toMatchObject({ member: 'c' })

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { ClusterDriver, RollTask } from '../../src/engine/port.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { ClusterDriver, RolloutTask } from '../../src/engine/driver.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { switchOff, switchOn } from '../simulation/machine.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
@@ -29,13 +29,13 @@ const rolling = (version: string) => {
       swap: (member) => then(`swap ${member}`, run.world.swap(member)),
     }
   }
-  const go = (driver: Partial<ClusterDriver>, more: Partial<RollTask> = { upgradesFrom: OLD }) =>
-    rollEngine(
+  const go = (driver: Partial<ClusterDriver>, more: Partial<RolloutTask> = { upgradesFrom: OLD }) =>
+    rollingRestartEngine(
       { ...task, ...more },
       { ...POLICY, timeoutMs: 60_000 },
       { ...run.world, ...driver },
       run.signal,
-      ROLL_RULES,
+      DEFAULT_RULES,
     )
   const versions = () => cluster.hosts.map(({ process }) => process?.build.version)
   return { cluster, world: run.world, task, first, crash, after, go, versions }

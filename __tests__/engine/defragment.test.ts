@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { timeForDatabase } from '../../src/cluster/sizes.js'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import type { ClusterView, RollListener, RollTask, ClusterDriver } from '../../src/engine/port.js'
-import { wordsForTask } from '../../src/engine/stop.js'
+import type { ClusterView, RolloutListener, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
+import { wordingFor } from '../../src/engine/rollout-failure.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
 import { CLUSTER_ID } from '../simulation/observe.js'
@@ -13,13 +13,13 @@ const MIB = 1024 ** 2
 /** A healthy cluster led by etcd-1, with a task to defragment every member. */
 const defragmenting = () => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
-  const task: RollTask = {
+  const task: RolloutTask = {
     members: cluster.hosts.map(({ name }) => ({ name, votes: true, version: '', roll: true })),
     act: 'defragment',
     clusterId: CLUSTER_ID,
     minorUpgrade: false,
   }
-  const go = (world: Partial<ClusterDriver> = {}, signal = run.signal, listener: RollListener = {}) =>
+  const go = (world: Partial<ClusterDriver> = {}, signal = run.signal, listener: RolloutListener = {}) =>
     defragmentEngine(task, POLICY, { ...run.world, ...world }, signal, DEFRAGMENT_RULES, listener)
   const touched = () => calls().filter((call) => /^(?:defragment|moveLeader) /.test(call))
   return { cluster, run, go, touched }
@@ -91,7 +91,7 @@ describe('a defragmentation', () => {
     })
     expect(result).toMatchObject({ rolled: [], untouched: ['etcd-1', 'etcd-3'] })
     expect(facts.what).toMatchInlineSnapshot(`"its defragmentation may not have finished"`)
-    expect(facts.state?.split(`; ${wordsForTask({ act: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
+    expect(facts.state?.split(`; ${wordingFor({ act: 'defragment' }).none}`)[0]).toMatchInlineSnapshot(
       `"it is healthy, and its database holds 0.0 MiB (0.0 MiB before)"`,
     )
     expect(touched()).toEqual(['defragment etcd-2'])

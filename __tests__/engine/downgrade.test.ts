@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { StatusEntry } from '../../src/cluster/status/answers.js'
-import { whyCannotGoBack } from '../../src/engine/gates.js'
+import { whyCannotDowngrade } from '../../src/engine/gates.js'
 import { memberOf, statusOf, viewOf } from './views.fixture.js'
 
 describe('the check before a member is downgraded to 3.5', () => {
@@ -27,12 +27,12 @@ describe('the check before a member is downgraded to 3.5', () => {
     const view = viewOf(
       ['a', 'b', 'c'].map((name, at) => memberOf(name, { status: statusOf(name, statuses[at]) })),
     )
-    expect(whyCannotGoBack(view, '3.5.33')).toEqual(why && expect.stringContaining(why))
-    expect([whyCannotGoBack(view, '3.6.14'), whyCannotGoBack(view, '')]).toEqual([undefined, undefined])
+    expect(whyCannotDowngrade(view, '3.5.33')).toEqual(why && expect.stringContaining(why))
+    expect([whyCannotDowngrade(view, '3.6.14'), whyCannotDowngrade(view, '')]).toEqual([undefined, undefined])
   })
 
   it('passes if a lost member is still listed, which keeps the cluster version from rising', () => {
     const all = viewOf(['a', 'b', 'c'].map((name) => memberOf(name, { status: statusOf(name, LOWERED) })))
-    expect(whyCannotGoBack({ ...all, members: all.members.slice(0, 2) }, '3.5.33')).toBeUndefined()
+    expect(whyCannotDowngrade({ ...all, members: all.members.slice(0, 2) }, '3.5.33')).toBeUndefined()
   })
 })

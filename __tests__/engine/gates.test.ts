@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { MEMBER_CONDITIONS } from '../../src/cluster/roll/phase.js'
 import {
   type ClusterRequirements,
-  judgeCluster,
-  judgeMember,
+  checkCluster,
+  checkMember,
   type MemberRequirements,
 } from '../../src/engine/gates.js'
-import type { ClusterView, MemberView } from '../../src/engine/port.js'
+import type { ClusterView, MemberView } from '../../src/engine/driver.js'
 import { IDS, memberOf, statusOf, taskOf, viewOf } from './views.fixture.js'
 
 const taskWithQuota = (quotaOf: (name: string) => number) => {
@@ -164,15 +164,15 @@ const CASES: readonly Case[] = [
 ]
 
 describe('the cluster health check between restarts', () => {
-  it('passes a healthy cluster', () => expect(judgeCluster(viewOf(), WANT)).toEqual({ ok: true }))
+  it('passes a healthy cluster', () => expect(checkCluster(viewOf(), WANT)).toEqual({ ok: true }))
 
   it('ignores the health and the rollback timer of the member being changed', () =>
     expect(
-      judgeCluster(viewOf([memberOf('b', { ...DOWN, armed: true })]), { ...WANT, except: ['b'] }),
+      checkCluster(viewOf([memberOf('b', { ...DOWN, armed: true })]), { ...WANT, except: ['b'] }),
     ).toEqual({ ok: true }))
 
   it("rejects another member's rollback timer while a member is being changed", () =>
-    expect(judgeCluster(viewOf([memberOf('c', { armed: true })]), { ...WANT, except: ['b'] })).toMatchObject({
+    expect(checkCluster(viewOf([memberOf('c', { armed: true })]), { ...WANT, except: ['b'] })).toMatchObject({
       member: 'c',
       condition: 'no timer armed',
     }))
@@ -182,33 +182,33 @@ describe('the cluster health check between restarts', () => {
     const learner = { ...rowC!, name: '', isLearner: true, clientUrls: [] }
     const task = { ...WANT.task, members: [a!, b!, { ...c!, joins: rowC!.peerUrls[0]! }] }
     const view = viewOf([memberOf('c', DOWN)], { listed: [rowA!, rowB!, learner] })
-    expect(judgeCluster(view, { ...WANT, task })).toEqual({ ok: true })
-    expect(judgeCluster(view, { ...WANT, task, done: ['c'] }).ok).toBe(false)
+    expect(checkCluster(view, { ...WANT, task })).toEqual({ ok: true })
+    expect(checkCluster(view, { ...WANT, task, done: ['c'] }).ok).toBe(false)
     const going = { ...WANT.task, members: [a!, b!, { ...c!, leaves: rowC!.id }] }
     for (const listed of [
       [rowA!, rowB!],
       [rowA!, rowB!, rowC!],
     ]) {
       const view = viewOf([memberOf('c', DOWN)], { listed })
-      expect(judgeCluster(view, { ...WANT, task: going, done: ['c'] })).toEqual({ ok: true })
+      expect(checkCluster(view, { ...WANT, task: going, done: ['c'] })).toEqual({ ok: true })
       // Until its removal is done, the member still counts as a voter.
-      expect(judgeCluster(view, { ...WANT, task: going }).ok).toBe(false)
+      expect(checkCluster(view, { ...WANT, task: going }).ok).toBe(false)
     }
   })
 
   it('passes a database that is below 80% of its quota', () =>
-    expect(judgeCluster(viewOf(), { ...WANT, task: taskWithQuota(() => 1251) }).ok).toBe(true))
+    expect(checkCluster(viewOf(), { ...WANT, task: taskWithQuota(() => 1251) }).ok).toBe(true))
 
   it('compares each database with the quota of its own member', () => {
     const view = viewOf([memberOf('b', { status: statusOf('b', { dbSize: 5000 }) })])
     const judge = (ofB: number, ofOthers: number) =>
-      judgeCluster(view, { ...WANT, task: taskWithQuota((name) => (name === 'b' ? ofB : ofOthers)) }).ok
+      checkCluster(view, { ...WANT, task: taskWithQuota((name) => (name === 'b' ? ofB : ofOthers)) }).ok
     expect([judge(10_000, 2000), judge(2000, 10_000)]).toEqual([true, false])
   })
 
   it('uses the requested quota, not the quota that the change replaces', () =>
     expect(
-      judgeCluster(viewOf([memberOf('b', { status: statusOf('b', { dbSize: 990, dbSizeQuota: 1000 }) })]), {
+      checkCluster(viewOf([memberOf('b', { status: statusOf('b', { dbSize: 990, dbSizeQuota: 1000 }) })]), {
         ...WANT,
         task: taskWithQuota(() => 10_000),
       }),
@@ -219,19 +219,19 @@ describe('the cluster health check between restarts', () => {
       listed: undefined,
       alarms: undefined,
     })
-    expect(judgeCluster(silent, { ...WANT, except: ['a', 'b', 'c'] })).toEqual({ ok: true })
-    expect(judgeCluster(silent, { ...WANT, except: ['a'] }).ok).toBe(false)
+    expect(checkCluster(silent, { ...WANT, except: ['a', 'b', 'c'] })).toEqual({ ok: true })
+    expect(checkCluster(silent, { ...WANT, except: ['a'] }).ok).toBe(false)
     // A learner does not count toward the quorum.
     const learner = { name: 'd', votes: false, version: '', roll: false }
     const task = { ...WANT.task, members: [...WANT.task.members, learner] }
-    expect(judgeCluster(silent, { ...WANT, task, except: ['a', 'd'] }).ok).toBe(false)
-    expect(judgeCluster(silent, { ...WANT, task, except: ['a', 'b'] }).ok).toBe(true)
+    expect(checkCluster(silent, { ...WANT, task, except: ['a', 'd'] }).ok).toBe(false)
+    expect(checkCluster(silent, { ...WANT, task, except: ['a', 'b'] }).ok).toBe(true)
   })
 
   it.each(CASES)(
     'rejects $name',
     ({ members = [], view = {}, want = {}, member, condition, reason, final }) =>
-      expect(judgeCluster(viewOf(members, view), { ...WANT, ...want })).toEqual({
+      expect(checkCluster(viewOf(members, view), { ...WANT, ...want })).toEqual({
         ok: false,
         member,
         reason: expect.stringMatching(reason),
@@ -247,7 +247,7 @@ describe('the health check of a restarted member', () => {
     clusterId: 'c1',
     memberId: 'b1',
     version: '3.5.30',
-    notPid: 9,
+    oldPid: 9,
     process: { pid: 10, restarts: 0 },
     index: '500',
   }
@@ -272,7 +272,7 @@ describe('the health check of a restarted member', () => {
     },
     {
       name: 'a member that still runs its old process',
-      want: { notPid: 10 },
+      want: { oldPid: 10 },
       condition: 'restarted',
       reason: /not been restarted yet/,
       final: false,
@@ -280,7 +280,7 @@ describe('the health check of a restarted member', () => {
     {
       name: 'a failed unit that still has the old process ID',
       member: { activeState: 'failed' },
-      want: { notPid: 10 },
+      want: { oldPid: 10 },
       condition: 'restarted',
       reason: /not been restarted yet/,
       final: false,
@@ -387,11 +387,11 @@ describe('the health check of a restarted member', () => {
   ]
 
   it('passes a member that meets all requirements', () =>
-    expect(judgeMember(viewOf(), WANT)).toEqual({ ok: true }))
+    expect(checkMember(viewOf(), WANT)).toEqual({ ok: true }))
 
   it('skips the requirements that are not specified', () =>
     expect(
-      judgeMember(viewOf([memberOf('b', { restarts: 7, mainPid: 99 })]), {
+      checkMember(viewOf([memberOf('b', { restarts: 7, mainPid: 99 })]), {
         name: 'b',
         clusterId: 'c1',
         memberId: undefined,
@@ -399,13 +399,13 @@ describe('the health check of a restarted member', () => {
     ).toEqual({ ok: true }))
 
   it('accepts any cluster ID if the expected ID is unknown', () =>
-    expect(judgeMember(viewOf(), { ...WANT, clusterId: '' })).toEqual({ ok: true }))
+    expect(checkMember(viewOf(), { ...WANT, clusterId: '' })).toEqual({ ok: true }))
 
   it("ignores another member's alarm", () =>
-    expect(judgeMember(viewOf([], { alarms: [{ memberId: 'c1', alarm: 'NOSPACE' }] }), WANT).ok).toBe(true))
+    expect(checkMember(viewOf([], { alarms: [{ memberId: 'c1', alarm: 'NOSPACE' }] }), WANT).ok).toBe(true))
 
   it.each(CASES)('rejects $name', ({ member = {}, view = {}, want = {}, condition, reason, final }) => {
-    const verdict = judgeMember(viewOf([memberOf('b', member)], view), { ...WANT, ...want })
+    const verdict = checkMember(viewOf([memberOf('b', member)], view), { ...WANT, ...want })
     expect(verdict).toMatchObject({
       ok: false,
       member: 'b',

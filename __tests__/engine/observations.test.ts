@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
 

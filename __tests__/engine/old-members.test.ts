@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { OUTDATED_LIST_ADVICE } from '../../src/cluster/status/raft-members.js'
-import type { RollTask } from '../../src/engine/port.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import type { RolloutTask } from '../../src/engine/driver.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const SAYS = 'uses an outdated member list: it leaves out etcd-3'
@@ -14,7 +14,7 @@ describe('a member that uses an outdated member list', () => {
       asked.push(`${member} ${version} ${listed.length}`)
       return member === 'etcd-3' ? SAYS : undefined
     }
-    const { facts, result } = await failureOf(go({ oldMembers }))
+    const { facts, result } = await failureOf(go({ compareMembership: oldMembers }))
     expect(facts).toMatchObject({
       what: 'its restart triggered a bug in etcd 3.6',
       where: 'etcd-3',
@@ -36,7 +36,9 @@ describe('a member that uses an outdated member list', () => {
       )
       return { ...view, members }
     }
-    const { message, facts } = await failureOf(go({ observe, oldMembers: () => Promise.resolve(SAYS) }))
+    const { message, facts } = await failureOf(
+      go({ observe, compareMembership: () => Promise.resolve(SAYS) }),
+    )
     expect(message).toContain(`etcd-2 ${SAYS}; `)
     expect(facts.next).toContain(OUTDATED_LIST_ADVICE)
   })
@@ -44,7 +46,7 @@ describe('a member that uses an outdated member list', () => {
   it('does not stop the rolling change if the host cannot be checked for it', async () => {
     const { go } = setUp(['good', 'good', 'good'], '3.6.14')
     const oldMembers = () => Promise.reject(new Error('no answer'))
-    expect((await go({ oldMembers })).rolled).toHaveLength(3)
+    expect((await go({ compareMembership: oldMembers })).rolled).toHaveLength(3)
   })
 
   /**
@@ -53,7 +55,7 @@ describe('a member that uses an outdated member list', () => {
    */
   const heirs = async (names: readonly string[], old: readonly string[]): Promise<readonly string[]> => {
     const { run, task } = setUp(['good', 'good', 'good'])
-    const members = task.members.map((member): RollTask['members'][number] => ({
+    const members = task.members.map((member): RolloutTask['members'][number] => ({
       ...member,
       version: '',
       roll: names.includes(member.name),
@@ -64,7 +66,7 @@ describe('a member that uses an outdated member list', () => {
       given.push(to.name)
       return run.world.moveLeader(from, to)
     }
-    await rollEngine({ ...task, members }, POLICY, { ...run.world, moveLeader }, run.signal)
+    await rollingRestartEngine({ ...task, members }, POLICY, { ...run.world, moveLeader }, run.signal)
     return given
   }
 

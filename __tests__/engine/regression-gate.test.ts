@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import { finishEarlierTurns } from '../../src/engine/end-of-turn.js'
 import { defineEngine } from '../../src/engine/engine.js'
-import type { HostReading, RollPolicy, ClusterDriver } from '../../src/engine/port.js'
+import type { HostReading, RolloutPolicy, ClusterDriver } from '../../src/engine/driver.js'
 import { RESTART_RULES, restartEngine, type RestartHosts } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
@@ -28,9 +28,9 @@ const gated = (read: (host: Host, now: number) => HostReading, version?: string)
       cluster.now,
     ),
   )
-  const roll = (world: Partial<ClusterDriver> = {}, policy: Partial<RollPolicy> = {}) => {
+  const roll = (world: Partial<ClusterDriver> = {}, policy: Partial<RolloutPolicy> = {}) => {
     for (const host of cluster.hosts) host.prepared = true
-    return go({ health, ...world }, policy, run.signal, { leftOut: (text) => warnings.push(text) })
+    return go({ health, ...world }, policy, run.signal, { skipped: (text) => warnings.push(text) })
   }
   return { cluster, run, roll, markers, warnings }
 }

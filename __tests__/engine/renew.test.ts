@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import type { RollPolicy, RollTask, ClusterDriver } from '../../src/engine/port.js'
+import type { RolloutPolicy, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
-import { wordsForTask } from '../../src/engine/stop.js'
+import { wordingFor } from '../../src/engine/rollout-failure.js'
 import { Failure } from '../../src/failure.js'
 import { OpenFailure } from '../../src/ssh/port.js'
 import { mentioning } from '../plan/findings.js'
 import { CLUSTER_ID } from '../simulation/observe.js'
 import { defaultAdvice, failureOf, missingLink, POLICY, setUp } from './rolling.fixture.js'
 
-type Members = Readonly<Record<string, Partial<RollTask['members'][number]>>>
+type Members = Readonly<Record<string, Partial<RolloutTask['members'][number]>>>
 
 /**
  * A healthy cluster led by etcd-1, with a task to renew all certificates. `asked` records each verification.
@@ -16,7 +16,7 @@ type Members = Readonly<Record<string, Partial<RollTask['members'][number]>>>
 const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
   const { cluster, run, calls } = setUp(['good', 'good', 'good'])
   const asked: string[] = []
-  const task: RollTask = {
+  const task: RolloutTask = {
     members: cluster.hosts.map(({ name }) => ({
       name,
       votes: true,
@@ -28,8 +28,8 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
     clusterId,
     minorUpgrade: false,
   }
-  const taken: VerifyCertificate = (member, { beside, serves }) => {
-    asked.push(`${member} by ${beside.join(' ') || 'nobody'}${serves ? '' : ', peers alone'}`)
+  const taken: VerifyCertificate = (member, { peers, serves }) => {
+    asked.push(`${member} by ${peers.join(' ') || 'nobody'}${serves ? '' : ', peers alone'}`)
     return Promise.resolve()
   }
   const go = ({
@@ -40,7 +40,7 @@ const renewing = (members: Members = {}, clusterId = CLUSTER_ID) => {
   }: {
     readonly prove?: VerifyCertificate
     readonly world?: Partial<ClusterDriver>
-    readonly policy?: Partial<RollPolicy>
+    readonly policy?: Partial<RolloutPolicy>
     readonly signal?: AbortSignal
   } = {}) =>
     createRenewalEngine(prove)(
@@ -92,7 +92,7 @@ describe('a certificate renewal', () => {
     expect(failure.facts).toMatchObject({
       where: 'etcd-3',
       why: 'refused: bad certificate',
-      state: mentioning('3.5.16', wordsForTask({ act: 'renew' }).finished, 'etcd-2', 'etcd-1'),
+      state: mentioning('3.5.16', wordingFor({ act: 'renew' }).finished, 'etcd-2', 'etcd-1'),
       next: defaultAdvice(),
     })
     expect(failure.facts.what).toMatchInlineSnapshot(`"its new certificate is rejected"`)
@@ -113,7 +113,7 @@ describe('a certificate renewal', () => {
     const { go, calls, cluster } = renewing({ 'etcd-3': { roll: false } })
     cluster.takeDown(cluster.hosts[2]!, 'other', true)
     const failure = await failureOf(go())
-    expect(failure.facts).toMatchObject({ where: 'etcd-3', what: wordsForTask({ act: 'renew' }).blocked })
+    expect(failure.facts).toMatchObject({ where: 'etcd-3', what: wordingFor({ act: 'renew' }).blocked })
     expect(failure.facts.what).toMatchInlineSnapshot(
       `"no certificate may be replaced while another member is unhealthy"`,
     )

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
 import { createRenewalEngine, RENEW_RULES } from '../../src/engine/renew.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { failureOf, missingLink, POLICY, setUp, withoutLink } from './rolling.fixture.js'
 
 describe.each(['roll', 'renew'] as const)(
@@ -16,7 +16,7 @@ describe.each(['roll', 'renew'] as const)(
       const go = (driver: Partial<ClusterDriver>) => {
         const args = [{ ...task, act, members }, POLICY, { ...run.world, ...driver }, run.signal] as const
         return act === 'roll'
-          ? rollEngine(...args)
+          ? rollingRestartEngine(...args)
           : createRenewalEngine(async () => {})(...args, RENEW_RULES)
       }
       /** Returns an `observe` in which `from` cannot connect to etcd-1 until etcd-3 has its new files. */

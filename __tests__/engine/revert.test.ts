@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { ClusterView, RollTask, ClusterDriver } from '../../src/engine/port.js'
-import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
+import type { ClusterView, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
+import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { CLUSTER_ID } from '../simulation/observe.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
-type Left = Awaited<ReturnType<NonNullable<ClusterDriver['leftChange']>>>
+type Left = Awaited<ReturnType<NonNullable<ClusterDriver['inspectUnconfirmed']>>>
 
 /**
  * Simulates a renewal that was killed after it swapped the certificate of etcd-2. The host reports `left`.
@@ -15,7 +15,7 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
   await run.world.swap('etcd-2')
   const host = cluster.hosts[1]!
   const began = cluster.now
-  const task: RollTask = {
+  const task: RolloutTask = {
     members: cluster.hosts.map(({ name }) => ({
       name,
       votes: true,
@@ -30,9 +30,9 @@ const killed = async (left: Left | Error, clusterId = CLUSTER_ID, gotPeerTls = f
   }
   const leftChange = () => (left instanceof Error ? Promise.reject(left) : Promise.resolve(left))
   const go = <T>(
-    way: (task: RollTask, policy: typeof POLICY, world: ClusterDriver, signal: AbortSignal) => Promise<T>,
+    way: (task: RolloutTask, policy: typeof POLICY, world: ClusterDriver, signal: AbortSignal) => Promise<T>,
     world: Partial<ClusterDriver> = {},
-  ) => way(task, POLICY, { ...run.world, leftChange, ...world }, run.signal)
+  ) => way(task, POLICY, { ...run.world, inspectUnconfirmed: leftChange, ...world }, run.signal)
   const did = () => calls().slice(2)
   return { cluster, run, host, go, did, took: () => cluster.now - began }
 }
@@ -58,7 +58,7 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
   it('is rolled back without a restart if the process is older than the certificate', async () => {
     const { go, did, host, run } = await killed('same-process')
     const pid = host.process?.pid
-    expect(await go(finishEarlier)).toEqual(['etcd-2'])
+    expect(await go(resolveUnconfirmedEngine)).toEqual(['etcd-2'])
     expect(did()).toEqual(['revert etcd-2', 'audit etcd-2'])
     expect(host.files.id).toBe('old')
     expect(host.process?.pid).toBe(pid)
@@ -69,7 +69,7 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
 
   it('is rolled back and stops a rolling change that relied on it', async () => {
     const { go } = await killed('same-process')
-    const failure = await failureOf(go(rollEngine))
+    const failure = await failureOf(go(rollingRestartEngine))
     expect(failure.message).toMatch(
       /^etcd-2: an earlier run left it unconfirmed, and this run could not confirm it either: it was rolled back because its process is older/,
     )
@@ -80,7 +80,7 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
     'is kept if the process started with it and is healthy (state left on the host: %s)',
     async (left) => {
       const { go, did, host } = await killed(left)
-      expect(await go(finishEarlier)).toEqual([])
+      expect(await go(resolveUnconfirmedEngine)).toEqual([])
       expect(did()).toEqual(['disarm etcd-2'])
       expect(host.files.id).toBe('new')
     },
@@ -88,7 +88,7 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
 
   it('is left to the rollback timer if the host cannot report which process used it', async () => {
     const { go, did, host } = await killed(new Error('the connection is lost'))
-    const failure = await failureOf(go(finishEarlier))
+    const failure = await failureOf(go(resolveUnconfirmedEngine))
     expect(failure.facts).toMatchObject({ where: 'etcd-2', why: 'the connection is lost' })
     expect(did()).toEqual([])
     expect(host.timerAt).toBeDefined()
@@ -98,20 +98,22 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
     const { go, run } = await killed(undefined)
     let asked = 0
     const leftChange = (member: string) =>
-      ++asked === 1 ? Promise.reject(new Error('the connection is lost')) : run.world.leftChange!(member)
-    expect(await go(finishEarlier, { leftChange })).toEqual(['etcd-2'])
+      ++asked === 1
+        ? Promise.reject(new Error('the connection is lost'))
+        : run.world.inspectUnconfirmed!(member)
+    expect(await go(resolveUnconfirmedEngine, { inspectUnconfirmed: leftChange })).toEqual(['etcd-2'])
   })
 
   it('is confirmed without waiting for a quorum if it let a crashed member start', async () => {
     const { go, did, run, took } = await killed('started', '')
-    expect(await go(finishEarlier, { observe: helpless(run.world) })).toEqual([])
+    expect(await go(resolveUnconfirmedEngine, { observe: helpless(run.world) })).toEqual([])
     expect(did()).toEqual(['disarm etcd-2'])
     expect(took()).toBeLessThan(POLICY.timeoutMs)
   })
 
   it('is confirmed if the quorum has returned in the meantime', async () => {
     const { go, did } = await killed(undefined, '')
-    expect(await go(finishEarlier)).toEqual([])
+    expect(await go(resolveUnconfirmedEngine)).toEqual([])
     expect(did()).toEqual(['disarm etcd-2'])
   })
 
@@ -120,7 +122,9 @@ describe('a certificate that a killed renewal left unconfirmed', () => {
     ['etcd also exits with the new certificate', 'started', 'auto-restart', 0],
   ] as const)('is rolled back immediately, without a quorum, if %s', async (_name, left, subState, pid) => {
     const { go, did, run, took } = await killed(left, '')
-    expect(await go(finishEarlier, { observe: helpless(run.world, subState, pid) })).toEqual(['etcd-2'])
+    expect(await go(resolveUnconfirmedEngine, { observe: helpless(run.world, subState, pid) })).toEqual([
+      'etcd-2',
+    ])
     expect(did()).toEqual(['revert etcd-2', 'audit etcd-2'])
     expect(took()).toBeLessThan(POLICY.timeoutMs)
   })
@@ -130,7 +134,7 @@ describe('a member whose peer port was switched to TLS by a killed run', () => {
   const settle = async (connected: number) => {
     const { go, did, run } = await killed(undefined, CLUSTER_ID, true)
     const connectedPeers = () => run.world.sleep(500).then(() => connected)
-    return { did, settled: go(finishEarlier, { connectedPeers }) }
+    return { did, settled: go(resolveUnconfirmedEngine, { connectedPeers }) }
   }
 
   it('is confirmed if the others are connected to it', async () => {

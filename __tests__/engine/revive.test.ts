@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rulesToRevive } from '../../src/engine/restart.js'
+import { rulesForFrozenMembers } from '../../src/engine/restart.js'
 import { memberOf, taskOf, viewOf } from './views.fixture.js'
 
 const silent = (name: string) => memberOf(name, { ready: false, status: undefined })
@@ -17,5 +17,7 @@ it.each([
   ['has a normal turn if it has recovered', [], [], { kind: 'next', member: 'b' }],
 ])('a member that was frozen at planning time %s', (_, unhealthy, done, next) => {
   const sick = unhealthy.map(({ name }) => ({ member: name, reason: 'it is not ready' }))
-  expect(rulesToRevive(['c']).nextMember(viewOf(unhealthy), taskOf(''), done, sick)).toMatchObject(next)
+  expect(rulesForFrozenMembers(['c']).nextMember(viewOf(unhealthy), taskOf(''), done, sick)).toMatchObject(
+    next,
+  )
 })

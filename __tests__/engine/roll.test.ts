@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { DIVERGED_NEXT } from '../../src/cluster/status/divergence.js'
-import type { ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
 import { Failure } from '../../src/failure.js'
 import { mentioning } from '../plan/findings.js'
 import { defaultAdvice, failureOf, missingLink, setUp, withoutLink } from './rolling.fixture.js'
@@ -35,7 +35,7 @@ describe('a rolling change', () => {
     ])
   })
 
-  const words = (ended: string, said: string) => ({ lastWords: () => Promise.resolve({ ended, said }) })
+  const words = (ended: string, said: string) => ({ readExitReason: () => Promise.resolve({ ended, said }) })
 
   it('reports the error with which etcd exited on a failed member', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])
@@ -63,7 +63,7 @@ describe('a rolling change', () => {
 
   it('reports the systemd state if the exit reason cannot be read from the host', async () => {
     const { go } = setUp(['good', 'good', 'no-start'])
-    const lost = { lastWords: () => Promise.reject(new Failure({ what: 'the connection was lost' })) }
+    const lost = { readExitReason: () => Promise.reject(new Failure({ what: 'the connection was lost' })) }
     const { facts, result } = await failureOf(go(lost))
     expect(facts).toMatchObject({
       why: expect.stringMatching(/exited.*activating\/auto-restart$/),
@@ -75,8 +75,8 @@ describe('a rolling change', () => {
   it('does not read the exit reason of a member that failed before its restart', async () => {
     const { go } = setUp(['good', 'good', 'good'])
     const swap = () => Promise.reject(new Failure({ what: 'cannot swap', why: 'no' }))
-    const lastWords = () => Promise.reject(new Error('asked in vain'))
-    const failure = await failureOf(go({ swap, lastWords }))
+    const readExitReason = () => Promise.reject(new Error('asked in vain'))
+    const failure = await failureOf(go({ swap, readExitReason: readExitReason }))
     expect(failure.facts.what).toMatchInlineSnapshot(`"its new files could not be put in place"`)
     expect(failure.facts.member).toBe('etcd-2')
   })
@@ -84,12 +84,12 @@ describe('a rolling change', () => {
   it('reports a member that is still unhealthy after its rollback', async () => {
     const { go, run, cluster } = setUp(['good', 'good', 'no-start'])
     const revert = async (member: string) => {
-      await run.world.revert(member)
+      await run.world.rollBack(member)
       cluster.takeDown(cluster.hosts[2]!, 'other', true)
       cluster.hosts[2]!.activeState = 'failed'
     }
     const failure = await failureOf(
-      go({ revert, ...words('exited with status 1', 'no space left on device') }),
+      go({ rollBack: revert, ...words('exited with status 1', 'no space left on device') }),
     )
     expect(failure.facts.state).toEqual(
       mentioning('still not healthy', 'exited with status 1 (no space left on device)'),
@@ -270,7 +270,7 @@ describe('a rolling change', () => {
   it("reports when the host's rollback timer will fire if the rollback fails", async () => {
     const { go } = setUp(['good', 'no-start', 'good'])
     const revert = () => Promise.reject(new Failure({ what: 'the connection is lost' }))
-    const failure = await failureOf(go({ revert }))
+    const failure = await failureOf(go({ rollBack: revert }))
     expect(failure.message).toMatch(
       /could not be rolled back \(the connection is lost\); its host rolls it back automatically within 1 min \d+ s/,
     )

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { ClusterDriver } from '../../src/engine/port.js'
-import { RESERVE_MS, revertAndExplain } from '../../src/engine/revert.js'
-import { rollEngine } from '../../src/engine/roll.js'
-import { createState } from '../../src/engine/work.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
+import { RESERVE_MS, rollBackAndExplain } from '../../src/engine/rollback.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
+import { createState } from '../../src/engine/state.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'
 
 const MEMBER = 'etcd-2'
@@ -16,7 +16,7 @@ const startChange = async (version?: string) => {
   const armedUntil = cluster.now + TIMER_SECONDS * 1000
   await run.world.swap(MEMBER)
   const stateWith = (driver: Partial<ClusterDriver> = {}) =>
-    createState(task, POLICY, { ...run.world, ...driver }, run.signal, ROLL_RULES, {})
+    createState(task, POLICY, { ...run.world, ...driver }, run.signal, DEFAULT_RULES, {})
   return { cluster, driver: run.world, calls, armedUntil, stateWith }
 }
 
@@ -28,7 +28,11 @@ describe('a failed member in a minor upgrade', () => {
   ])('%s', async (_, version, clusterVersion, isRolledBack) => {
     const { driver, calls, armedUntil, stateWith } = await startChange('3.6.15')
     const seen = { ...(await driver.observe()), clusterVersion }
-    await revertAndExplain(stateWith(), { member: MEMBER, version, armedUntil }, { what: 'it failed', seen })
+    await rollBackAndExplain(
+      stateWith(),
+      { member: MEMBER, version, armedUntil },
+      { what: 'it failed', seen },
+    )
     expect(calls().filter((call) => /^(?:revert|disarm)/.test(call))).toEqual([
       `${isRolledBack ? 'revert' : 'disarm'} ${MEMBER}`,
     ])
@@ -46,7 +50,7 @@ it('a healthy member is confirmed well before its timer fires if another member 
     }
   }
   const pending = { member: MEMBER, version: '3.5.16', armedUntil }
-  const failure = await revertAndExplain(stateWith({ observe }), pending, { what: 'it failed' })
+  const failure = await rollBackAndExplain(stateWith({ observe }), pending, { what: 'it failed' })
   expect(failure.message).toContain('would take a second member down')
   expect(calls().at(-1)).toBe(`disarm ${MEMBER}`)
   expect(armedUntil - cluster.now).toBeGreaterThan(RESERVE_MS / 2)
@@ -61,10 +65,10 @@ it('a rollback writes the old peer URL back to the member list', async () => {
   const written: string[] = []
   const driver: ClusterDriver = {
     ...run.world,
-    readdress: (_, peerUrl) => Promise.resolve(void written.push(peerUrl)),
+    updatePeerUrls: (_, peerUrl) => Promise.resolve(void written.push(peerUrl)),
     restart: () => Promise.reject(new Error('systemd refused')),
   }
-  const failure = await failureOf(rollEngine({ ...task, members }, POLICY, driver, run.signal))
+  const failure = await failureOf(rollingRestartEngine({ ...task, members }, POLICY, driver, run.signal))
   expect(failure.result.reverted).toBe(MEMBER)
   expect(written).toEqual([moves.to, moves.from])
 })
@@ -80,7 +84,7 @@ it("a run stops if a host has rolled back an earlier run's change since the plan
     roll: false,
     unconfirmed: one.name === MEMBER,
   }))
-  const failure = await failureOf(rollEngine({ ...task, members }, POLICY, run.world, run.signal))
+  const failure = await failureOf(rollingRestartEngine({ ...task, members }, POLICY, run.world, run.signal))
   expect(failure.message).toContain('its host has rolled it back since')
 })
 

@@ -1,8 +1,8 @@
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { RollListener, RollPolicy, RollTask, ClusterDriver } from '../../src/engine/port.js'
-import { rollEngine } from '../../src/engine/roll.js'
-import { RollFailure, rollFailure } from '../../src/engine/stop.js'
-import { createState } from '../../src/engine/work.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { RolloutListener, RolloutPolicy, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
+import { RolloutFailure, rolloutFailure } from '../../src/engine/rollout-failure.js'
+import { createState } from '../../src/engine/state.js'
 import { mentioning } from '../plan/findings.js'
 import { Cluster } from '../simulation/cluster.js'
 import type { Behaviour, Build } from '../simulation/host.js'
@@ -10,7 +10,7 @@ import { CLUSTER_ID } from '../simulation/observe.js'
 import { QUIET } from '../simulation/scenario.js'
 import { startRun } from '../simulation/world.js'
 
-export const POLICY: RollPolicy = {
+export const POLICY: RolloutPolicy = {
   timeoutMs: 20_000,
   soakMs: 1_000,
   maxWriteGapMs: undefined,
@@ -36,19 +36,27 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
   cluster.advance(2_000)
   for (const host of cluster.hosts) host.prepared = true
   const run = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
-  const task: RollTask = {
+  const task: RolloutTask = {
     members: cluster.hosts.map(({ name }) => ({ name, votes: true, version, roll: true })),
     clusterId: CLUSTER_ID,
     minorUpgrade: version.startsWith('3.6'),
   }
   const go = (
     world: Partial<ClusterDriver> = {},
-    policy: Partial<RollPolicy> = {},
+    policy: Partial<RolloutPolicy> = {},
     signal = run.signal,
-    listener: RollListener = {},
-  ) => rollEngine(task, { ...POLICY, ...policy }, { ...run.world, ...world }, signal, ROLL_RULES, listener)
+    listener: RolloutListener = {},
+  ) =>
+    rollingRestartEngine(
+      task,
+      { ...POLICY, ...policy },
+      { ...run.world, ...world },
+      signal,
+      DEFAULT_RULES,
+      listener,
+    )
   /** Runs the roll and cancels it right after this driver call. */
-  const goUntil = (name: 'arm' | 'restart', policy: Partial<RollPolicy> = {}) => {
+  const goUntil = (name: 'arm' | 'restart', policy: Partial<RolloutPolicy> = {}) => {
     const controller = new AbortController()
     const call = async (member: string, seconds: number): Promise<number> => {
       const pid = await run.world[name](member, seconds)
@@ -62,20 +70,20 @@ export const setUp = (behaviours: readonly Behaviour[], version = '3.5.30', hook
   return { cluster, run, task, go, goUntil, calls }
 }
 
-export const failureOf = async (rolling: Promise<unknown>): Promise<RollFailure> => {
+export const failureOf = async (rolling: Promise<unknown>): Promise<RolloutFailure> => {
   const error = await rolling.then(
     () => undefined,
     (reason: unknown) => reason,
   )
-  if (!(error instanceof RollFailure)) throw new Error(`expected a RollFailure, got ${String(error)}`)
+  if (!(error instanceof RolloutFailure)) throw new Error(`expected a RolloutFailure, got ${String(error)}`)
   return error
 }
 
 /** Returns the default advice of a failure. stop.test.ts checks its wording. */
 export const defaultAdvice = (cancelled = false): string | undefined => {
   const { task, run } = setUp(['good'])
-  const work = createState(task, POLICY, run.world, run.signal, ROLL_RULES, {})
-  return rollFailure(work, { what: '', cancelled }).facts.next
+  const work = createState(task, POLICY, run.world, run.signal, DEFAULT_RULES, {})
+  return rolloutFailure(work, { what: '', cancelled }).facts.next
 }
 
 /** Matches the reason for a missing link to that member. check-links.test.ts checks its wording. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { RollListener, ClusterDriver } from '../../src/engine/port.js'
+import type { RolloutListener, ClusterDriver } from '../../src/engine/driver.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
 import { mentioning } from '../plan/findings.js'
 import { defaultAdvice, failureOf, POLICY, setUp } from './rolling.fixture.js'
@@ -19,7 +19,7 @@ const withSlowLeader = (isSlow: (calls: readonly string[], looks: number) => boo
       ),
     }
   }
-  const restart = (listener: RollListener = {}, more: Partial<ClusterDriver> = {}, closed = () => {}) =>
+  const restart = (listener: RolloutListener = {}, more: Partial<ClusterDriver> = {}, closed = () => {}) =>
     restartEngine({
       isDue: () => Promise.resolve(true),
       openTurn: () => Promise.resolve(),
@@ -62,7 +62,7 @@ describe("verified success: the comparison of the members' data before the first
   it('is reported as skipped, with the unhealthy member that goes first and the reason', async () => {
     const { go, observe } = withSlowLeader((calls) => !calls.includes('restart etcd-1'))
     const said: string[] = []
-    const { rolled } = await go({ observe }, {}, undefined, { leftOut: (text) => said.push(text) })
+    const { rolled } = await go({ observe }, {}, undefined, { skipped: (text) => said.push(text) })
     expect(rolled[0]).toBe('etcd-1')
     expect(said).toEqual([mentioning('not compared', 'etcd-1', 'goes first', 'linearizable')])
   })
@@ -70,7 +70,7 @@ describe("verified success: the comparison of the members' data before the first
   it('still runs if the unhealthy member recovers by itself', async () => {
     const { restart, calls } = withSlowLeader((_, looks) => looks < 3)
     const said: string[] = []
-    await restart({ leftOut: (text) => said.push(text) })
+    await restart({ skipped: (text) => said.push(text) })
     expect([calls()[0], said]).toEqual(['hashKv', []])
   })
 })
@@ -80,7 +80,7 @@ it('the wait for dependent services is shown as its own phase, not as after-memb
   const during = new Set<string>()
   const note = () => void during.add(phase)
   const dependentsDown = () => Promise.resolve(note()).then(() => [])
-  const listener: RollListener = { began: (_, name) => (phase = name) }
+  const listener: RolloutListener = { began: (_, name) => (phase = name) }
   await withSlowLeader(() => false).restart(listener, {}, note)
   await setUp(['good', 'good', 'good']).go({ dependentsDown }, {}, undefined, listener)
   expect([...during]).toEqual(['other services'])

@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { RollPolicy, ClusterDriver } from '../../src/engine/port.js'
-import { cancelledBefore, causeFacts, rollFailure, thenRunAgain } from '../../src/engine/stop.js'
-import { createState } from '../../src/engine/work.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { RolloutPolicy, ClusterDriver } from '../../src/engine/driver.js'
+import {
+  cancelledBefore,
+  causeFacts,
+  rolloutFailure,
+  thenRunAgain,
+} from '../../src/engine/rollout-failure.js'
+import { createState } from '../../src/engine/state.js'
 import { Failure, RETRY, RESUME, retryAfter, runOf } from '../../src/failure.js'
 
 const member = (name: string, unconfirmed: boolean, roll = true) => ({
@@ -16,10 +21,10 @@ const member = (name: string, unconfirmed: boolean, roll = true) => ({
 const workOn = (...members: readonly ReturnType<typeof member>[]) =>
   createState(
     { members, clusterId: 'abc', minorUpgrade: false },
-    {} as RollPolicy,
+    {} as RolloutPolicy,
     { now: () => 0, turns: { unfinished: new Map() } } as unknown as ClusterDriver,
     new AbortController().signal,
-    ROLL_RULES,
+    DEFAULT_RULES,
     {},
   )
 
@@ -36,18 +41,18 @@ describe('the error of a stopped rolling change', () => {
   it('advises running again, or diagnose if a member is slow', () => {
     const work = workOn(member('etcd-1', false))
     expect(cancelledBefore(work, 'it began').facts.nextRun).toEqual({})
-    const failure = rollFailure(work, { what: 'it failed' })
+    const failure = rolloutFailure(work, { what: 'it failed' })
     expect(failure.facts.nextRun).toEqual({})
     expect(failure.withFacts({ next: 'start sshd' }).facts.nextRun).toBeUndefined()
-    expect(rollFailure({ ...work, slowMember: 'etcd-1' }, { what: 'it failed' }).facts.nextRun).toEqual(
+    expect(rolloutFailure({ ...work, slowMember: 'etcd-1' }, { what: 'it failed' }).facts.nextRun).toEqual(
       runOf('diagnose'),
     )
   })
 
   it('does not list a member as unconfirmed if it was rolled back or is the current member', () => {
     const work = workOn(member('etcd-1', true), member('etcd-2', true))
-    work.revertedLeftovers.push('etcd-1')
-    const { facts, result } = rollFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
+    work.rolledBackUnconfirmed.push('etcd-1')
+    const { facts, result } = rolloutFailure(work, { what: 'it failed', member: 'etcd-2', inHand: true })
     expect(facts.state?.match(/etcd-\d/g)).toEqual(['etcd-1'])
     expect(facts.state).toMatchInlineSnapshot(
       `"no member was updated; rolled back because an earlier run left it unconfirmed: etcd-1"`,
@@ -59,8 +64,8 @@ describe('the error of a stopped rolling change', () => {
     const messages = (['roll', 'renew', 'defragment'] as const).flatMap((act) =>
       [[], ['etcd-1']].map((rolled) => {
         const work = workOn(member('etcd-1', false), member('etcd-2', false))
-        work.rolled.push(...rolled)
-        return rollFailure(
+        work.changed.push(...rolled)
+        return rolloutFailure(
           { ...work, task: { ...work.task, ...(act === 'roll' ? {} : { act }) } },
           { what: 'WHAT', state: 'STATE' },
         ).message

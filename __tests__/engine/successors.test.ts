@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { RollTask } from '../../src/engine/port.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { RolloutTask } from '../../src/engine/driver.js'
 import { transferLeadership } from '../../src/engine/turns.js'
-import { createState } from '../../src/engine/work.js'
+import { createState } from '../../src/engine/state.js'
 import { POLICY, setUp } from './rolling.fixture.js'
 
 /** Returns who takes over from etcd-1, if etcd-2 and etcd-3 run `versions` and `done` have had their turn. */
 const successor = async (
   versions: readonly [string, string],
   done: readonly string[],
-  changed: Partial<RollTask> = {},
+  changed: Partial<RolloutTask> = {},
 ): Promise<string | undefined> => {
   const { cluster, run, task } = setUp(['good', 'good', 'good'])
-  const work = createState({ ...task, ...changed }, POLICY, run.world, run.signal, ROLL_RULES, {})
-  work.rolled.push(...done)
+  const work = createState({ ...task, ...changed }, POLICY, run.world, run.signal, DEFAULT_RULES, {})
+  work.changed.push(...done)
   const view = await run.world.observe()
   const members = view.members.map((member, index) => ({
     ...member,

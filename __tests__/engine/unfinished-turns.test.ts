@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest'
 import { DEFRAGMENT_RULES, defragmentEngine } from '../../src/engine/defragment.js'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import type { ClusterDriver, RollListener, RollPolicy, RollTask } from '../../src/engine/port.js'
-import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { ClusterDriver, RolloutListener, RolloutPolicy, RolloutTask } from '../../src/engine/driver.js'
+import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import type { Behaviour } from '../simulation/host.js'
 import { QUIET } from '../simulation/scenario.js'
 import { finishTurnsStage, withHooks } from '../simulation/turns.js'
@@ -15,7 +15,7 @@ interface RunOptions {
   readonly failing?: string
   /** The member in whose soak the run is cancelled. */
   readonly cancelIn?: string
-  readonly policy?: Partial<RollPolicy>
+  readonly policy?: Partial<RolloutPolicy>
   readonly driver?: (world: ClusterDriver) => Partial<ClusterDriver>
   /** False leaves out the stage `finish-turns`, as a plan does that has to revive a member first. */
   readonly hasStage?: boolean
@@ -30,7 +30,7 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
     events.length = 0
     const { world, done } = startRun(cluster, { ...QUIET, hooks }, () => 0.5)
     const controller = new AbortController()
-    const listener: RollListener = {
+    const listener: RolloutListener = {
       began: (member, phase) => {
         if (phase === 'restart') events.push(`restart ${member}`)
         if (phase === 'soak' && member === cancelIn) controller.abort()
@@ -55,10 +55,10 @@ const upgrading = (version = '3.5.30', behaviours: readonly Behaviour[] = ['good
       ...member,
       roll: cluster.hosts[index]!.files.id === 'old',
     }))
-    const task: RollTask = { ...whole, members }
+    const task: RolloutTask = { ...whole, members }
     for (const host of cluster.hosts) host.prepared = true
     if (options.hasStage !== false) await finishTurnsStage(task, ...args)
-    await rollEngine(task, ...args, ROLL_RULES, listener)
+    await rollingRestartEngine(task, ...args, DEFAULT_RULES, listener)
     return done.map(({ name }) => name).filter((name) => name.endsWith('-turn'))
   }
   const defragment = (options: RunOptions) => {
@@ -180,7 +180,12 @@ describe('a member that a killed run upgraded but did not confirm', () => {
     await run.world.restart('etcd-2')
     const disarm = vi.fn(run.world.disarm)
     const members = task.members.map((member) => ({ ...member, roll: member.name !== 'etcd-2' }))
-    await finishEarlier({ ...task, members }, withHooks(POLICY, true), { ...run.world, disarm }, run.signal)
+    await resolveUnconfirmedEngine(
+      { ...task, members },
+      withHooks(POLICY, true),
+      { ...run.world, disarm },
+      run.signal,
+    )
     expect(disarm).toHaveBeenCalledWith('etcd-2', 'rolled, serves 3.5.30', undefined)
     expect(cluster.turns.markers.get('etcd-2')).toEqual({ ...turn, needsSoak: false })
   })

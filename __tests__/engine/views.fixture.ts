@@ -1,5 +1,5 @@
 import type { StatusEntry } from '../../src/cluster/status/answers.js'
-import type { ClusterView, MemberView, RollTask } from '../../src/engine/port.js'
+import type { ClusterView, MemberView, RolloutTask } from '../../src/engine/driver.js'
 
 export const NAMES = ['a', 'b', 'c'] as const
 export const idOf = (name: string): string => `${name}1`
@@ -55,7 +55,7 @@ export const viewOf = (
   ...changed,
 })
 
-export const taskOf = (version: string, rolling: readonly string[] = NAMES): RollTask => ({
+export const taskOf = (version: string, rolling: readonly string[] = NAMES): RolloutTask => ({
   members: NAMES.map((name) => ({ name, votes: true, version, roll: rolling.includes(name) })),
   clusterId: 'c1',
   minorUpgrade: false,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import type { ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
 import { mentioning } from '../plan/findings.js'
 import { failureOf, POLICY, setUp } from './rolling.fixture.js'

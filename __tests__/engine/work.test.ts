@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
-import type { RollListener, ClusterDriver } from '../../src/engine/port.js'
-import { nextMember } from '../../src/engine/work.js'
+import type { RolloutListener, ClusterDriver } from '../../src/engine/driver.js'
+import { nextMember } from '../../src/engine/state.js'
 import { mentioning } from '../plan/findings.js'
 import type { Behaviour } from '../simulation/host.js'
 import { POLICY, setUp } from './rolling.fixture.js'
@@ -92,7 +92,7 @@ const heard = async (behaviours: readonly Behaviour[], more: Partial<ClusterDriv
   const spans: PhaseSpan[] = []
   const waited: string[] = []
   const decided: string[] = []
-  const listener: RollListener = {
+  const listener: RolloutListener = {
     ended: (span) => void spans.push(span),
     waiting: (reason) => void waited.push(reason),
     decided: (what) => void decided.push(what),
@@ -149,7 +149,7 @@ describe('the progress events of a rolling change', () => {
 
   it('report a failed rollback', async () => {
     const { phasesOf } = await heard(['good', 'good', 'no-start'], {
-      revert: () => Promise.reject(new Error('connection lost')),
+      rollBack: () => Promise.reject(new Error('connection lost')),
     })
     expect(phasesOf('etcd-3').slice(-2)).toEqual(['join FAILED', 'revert FAILED'])
   })

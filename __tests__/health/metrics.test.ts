@@ -80,7 +80,7 @@ const check = async ({
   const probed = verdictOn({ from }, answers)
   const details = await withMetrics(run, base, { sources }).details({
     verdict: probed,
-    passedAtOnce: probed.healthy,
+    passedFirstProbe: probed.healthy,
     reads: Promise.resolve([{ latencyMs, latencyMethod: 'batch' }]),
   })
   const verdict = verdictOn({ from, atOdds: [], ...details }, answers)

@@ -86,7 +86,7 @@ const watch = async ({ figuresAt, waitMs = 0, electionMs = 1000, wasReadOnHost, 
   }))
   const details = await withMetrics(run, base, { sources }).details({
     verdict: verdictOn({}),
-    passedAtOnce: true,
+    passedFirstProbe: true,
     reads: Promise.resolve(reads),
   })
   return { verdict: verdictOn(details), ...cost, watchedMs: clock.ms - PROBE_MS }

@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { AT_TERMINAL, isStartedAtTerminal } from '../../src/ci/port.js'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { memberStateLines } from '../../src/report/member-states.js'
-import { rollPolicy } from '../../src/run/context/context.js'
+import { rolloutPolicy } from '../../src/run/context/context.js'
 import { isCancelled, watchSignals } from '../../src/run/ending/cancel.js'
 import type { Run } from '../../src/run/run.js'
 import { failureOf, setUp } from '../engine/rolling.fixture.js'
@@ -51,9 +51,11 @@ it.each([
   const { signal, send } = watch(isAtTerminal)
   const { task, run } = setUp(['good', behaviour, 'good'])
   const desired = { health: { timeoutMs: 20_000 }, roll: { soakMs, afterMember: '' } }
-  const policy = rollPolicy({ inputs: { desired }, signal } as Run)
+  const policy = rolloutPolicy({ inputs: { desired }, signal } as Run)
   const restart = (member: string) => run.world.restart(member).finally(() => send('SIGINT'))
-  const failure = await failureOf(rollEngine(task, policy, { ...run.world, restart }, signal, ROLL_RULES, {}))
+  const failure = await failureOf(
+    rollingRestartEngine(task, policy, { ...run.world, restart }, signal, DEFAULT_RULES, {}),
+  )
   expect(failure.result).toMatchObject({ ...result, untouched: ['etcd-1', 'etcd-3'] })
 })
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { commonNameOf } from '../../src/cluster/auth/access.js'
 import type { RequestedClient, Desired } from '../../src/cluster/desired.js'
-import { judgeClientNames } from '../../src/run/certificates/client-names.js'
+import { checkClientNames } from '../../src/run/certificates/client-names.js'
 import type { HostSession } from '../../src/ssh/port.js'
 import { siteOf } from '../host/site.js'
 import { mentioning } from '../plan/findings.js'
@@ -16,7 +16,7 @@ const judge = (client: Omit<RequestedClient, 'folder'>, flag = '--name=a', more:
   const stdout = `certificate\t${coded(pem)}\nprocess\t${coded(`etcd\0${flag}\0`)}\n`
   const run = (() => Promise.resolve({ code: 0, stdout, stderr: '' })) as unknown as HostSession['run']
   const certificates = { ...w.desired.certificates, clients: [{ ...client, folder: '/run/a' }] }
-  return judgeClientNames({ ...w.desired, certificates, ...more }, [siteOf({ run })])
+  return checkClientNames({ ...w.desired, certificates, ...more }, [siteOf({ run })])
 }
 
 it("a client certificate with the members' CN causes a warning, or an error if the peer port allows only that CN", async () => {

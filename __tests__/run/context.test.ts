@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { Canary } from '../../src/apply/canary.js'
+import type { WriteProbe } from '../../src/apply/write-probe.js'
 import type { PhaseSpan } from '../../src/cluster/roll/phase.js'
 import { withChecksLeftOut } from '../../src/health/evaluate.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import { type Message, renderMessage } from '../../src/message.js'
-import { rollListener } from '../../src/run/context/context.js'
+import { rolloutListener } from '../../src/run/context/context.js'
 import type { Run } from '../../src/run/run.js'
 import { memberOf, viewOf } from '../engine/views.fixture.js'
 
@@ -19,8 +19,8 @@ const setUp = (gaps: readonly number[] = []) => {
     live: { set: (text: string) => void live.push(text), clear: () => void live.push('') },
   } as unknown as Run
   let turn = 0
-  const canary = { turn: () => gaps[turn++] ?? 0 } as Canary
-  return { ...rollListener(run, canary, { members: [] }), live, lines, notices, progress }
+  const canary = { takeTurnGap: () => gaps[turn++] ?? 0 } as WriteProbe
+  return { ...rolloutListener(run, canary, { members: [] }), live, lines, notices, progress }
 }
 
 describe('progress reporting during a rolling change', () => {
@@ -48,7 +48,7 @@ describe('progress reporting during a rolling change', () => {
       progress: {},
       ci: { warning: (message: Message) => void warnings.push(renderMessage(message)) },
     } as unknown as Run
-    rollListener(run, undefined, { members: [] }).listener.leftOut?.('no comparison')
+    rolloutListener(run, undefined, { members: [] }).listener.skipped?.('no comparison')
     const verdict = withChecksLeftOut({ healthy: true } as HealthVerdict, run.progress.leftOut)
     expect(warnings).toEqual(['no comparison'])
     expect(verdict).toEqual({ healthy: true, unchecked: [{ kind: 'during-run', text: 'no comparison' }] })
@@ -59,7 +59,7 @@ describe('progress reporting during a rolling change', () => {
     listener.ended?.({ member: 'etcd-2', phase: 'soak', from: 1.4, to: 5000.6, ok: true })
     expect(progress.phases).toEqual([{ member: 'etcd-2', phase: 'soak', from: 1, to: 5001, ok: true }])
     const silent = memberOf('b', { activeState: '', subState: '', status: undefined, ready: false })
-    listener.looked?.(viewOf([silent]))
+    listener.observed?.(viewOf([silent]))
     expect((progress.lastSeen ?? []).slice(0, 2)).toMatchObject([
       { member: 'a', isLeader: true, ready: true, state: 'active/running' },
       { member: 'b', version: '', isLeader: false, ready: false, state: '' },

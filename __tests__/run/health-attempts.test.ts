@@ -5,7 +5,7 @@ import { attemptOf, withAttempts } from '../../src/health/attempts.js'
 import type { ReadLatency } from '../../src/health/latency.js'
 import type { HealthVerdict } from '../../src/health/verdict.js'
 import type { RunEtcdctl } from '../../src/etcd/api/etcdctl.js'
-import { assessHealth, type Collector, type Waited } from '../../src/run/health/check.js'
+import { assessHealth, type Collector, type ProbeResult } from '../../src/run/health/check.js'
 import { clientCollector } from '../../src/run/health/client-collector.js'
 import { endpoint, good, nameOf, unhealthy, urlOf, withEndpoint } from '../cluster/answers.fixture.js'
 import { verdictOn } from '../health/signals.fixture.js'
@@ -23,7 +23,7 @@ const found = ({ findings }: HealthVerdict): string[] =>
 
 /** Each probe takes the next of `probes`, and the last one repeats. */
 const check = async (probes: ClusterAnswers[], texts: Texts = {}, more: Partial<Collector> = {}) => {
-  const waits: Waited[] = []
+  const waits: ProbeResult[] = []
   const { verdict } = await assessHealth(healthRun({ ...HOSTS, ...texts }), {
     from: 'hosts',
     everyMs: 1,
@@ -96,7 +96,7 @@ describe('max-latency', () => {
     })
     expect(found(verdict)).toEqual([`recovered ${nameOf(1)}`])
     expect(verdict.endpoints[1]).toMatchObject({ latencyMs: 3, slowestReadMs: 900 })
-    expect(waits.map(({ passedAtOnce }) => passedAtOnce)).toEqual([true, false])
+    expect(waits.map(({ passedFirstProbe }) => passedFirstProbe)).toEqual([true, false])
   })
 
   it.each([0, 1, 2])(

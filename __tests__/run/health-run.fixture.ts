@@ -1,6 +1,6 @@
 import type { Ci } from '../../src/ci/port.js'
 import { renderMessage } from '../../src/message.js'
-import { type NewRun, newRun, type Run } from '../../src/run/run.js'
+import { type RunOptions, newRun, type Run } from '../../src/run/run.js'
 import { deploy, now, readWith, type Texts } from '../inputs/setting.js'
 
 /** Returns a run of `health` that passes each line of its log to `onLine`. */
@@ -14,5 +14,11 @@ export const healthRun = (texts: Texts, onLine: (line: string) => void = () => {
     group: (_, work) => work(),
   }
   const inputs = readWith({ ...deploy, operation: 'health', 'ca-cert': '', 'ca-key': '', ...texts })
-  return newRun({ ci, inputs, place: {}, startedAt: now, signal: new AbortController().signal } as NewRun)
+  return newRun({
+    ci,
+    inputs,
+    environment: {},
+    startedAt: now,
+    signal: new AbortController().signal,
+  } as RunOptions)
 }

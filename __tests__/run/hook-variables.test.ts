@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RollTask } from '../../src/engine/port.js'
+import type { RolloutTask } from '../../src/engine/driver.js'
 import { turnVariables } from '../../src/run/context/hooks.js'
 import { changed, runs } from '../plan/change/worlds.js'
 import * as w from '../plan/world.js'
@@ -8,7 +8,7 @@ const name = w.names[0]!
 // The member runs 3.6.14, and somebody has installed a later binary since.
 const observed = changed({ 0: runs('3.6.15') })
 
-it.each<[string, NonNullable<RollTask['act']>, { version: string; roll: boolean }, string]>([
+it.each<[string, NonNullable<RolloutTask['act']>, { version: string; roll: boolean }, string]>([
   ['the target of this step in an upgrade', 'roll', { version: '3.7.0', roll: true }, '3.7.0'],
   [
     'the running version when finishing a member from an earlier run',
@@ -29,7 +29,7 @@ it.each([
   ['the current step if the member is processed again', true, 'defrag'],
 ])("a hook's ETCD_DEPLOY_STEP is %s", (_, roll, step) => {
   const members = [{ name, votes: true, version: '', roll }]
-  const task: RollTask = { act: 'defragment', members, clusterId: '', minorUpgrade: false }
+  const task: RolloutTask = { act: 'defragment', members, clusterId: '', minorUpgrade: false }
   const turn = { member: name, act: 'reboot', needsSoak: true, needsHook: true, mayBeDrained: true } as const
   expect(turnVariables(name, { observed, task, unfinished: new Map([[name, turn]]) }).step).toBe(step)
 })

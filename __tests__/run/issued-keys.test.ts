@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 import { clientTls } from '../../src/run/certificates/client-tls.js'
-import { issuePair, type ToSign } from '../../src/run/certificates/issue.js'
+import { issuePair, type PairRequest } from '../../src/run/certificates/issue.js'
 import type { Run } from '../../src/run/run.js'
 import { ca, deploy, now, readWith, type Texts } from '../inputs/setting.js'
 
-const TO_SIGN: ToSign = {
+const TO_SIGN: PairRequest = {
   holder: { member: 'etcd-1' },
   request: {
     subject: [['CN', 'etcd']],

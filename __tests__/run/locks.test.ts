@@ -28,7 +28,7 @@ const runOf = () => {
   const controller = new AbortController()
   const reasons: Failure[] = []
   const run = {
-    place: { runUrl: '', actor: '' },
+    environment: { runUrl: '', actor: '' },
     given: { operation: 'reboot' },
     startedAt: new Date(),
     locks: new Set(),

@@ -29,7 +29,10 @@ it("a run downloads SHA256SUMS and the archive with the mirror's credentials, an
       const lines: string[] = []
       const texts = { operation: 'deploy', 'download-base-url': url.replace('//', '//ci:hunter%2F22^@') }
       const run = healthRun(texts, (line) => lines.push(line))
-      const materials = makeMaterials({ ...run, place: { ...run.place, cacheDir: join(folder, 'cache') } })
+      const materials = makeMaterials({
+        ...run,
+        environment: { ...run.environment, cacheDir: join(folder, 'cache') },
+      })
       expect(await materials.archiveFor('x86_64', '9.9.9')).toMatchObject({ sha256: made.sha256 })
       expect(lines).toContain(`Downloading ${url}/v9.9.9/${made.fileName}`)
       expect([...lines, ...run.inputs.warnings].join()).not.toMatch(/hunter|ci:/)

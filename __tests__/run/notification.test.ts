@@ -10,7 +10,7 @@ import {
   clusterNames,
   type GivenInputs,
   notificationIfKilled,
-  notificationOf,
+  buildNotification,
 } from '../../src/run/ending/notification.js'
 import { unhealthyFailure } from '../../src/run/health/failure.js'
 import { good, unhealthy, withEndpoint } from '../cluster/answers.fixture.js'
@@ -39,7 +39,7 @@ const failedCheck = (answers = down(1), otherRun?: { operation: string }): Outco
     verdict: reportedVerdict(verdictOn({ otherRun }, answers)),
   })
 const problemOf = (result: Outcome, errorText = result.failure?.what) => {
-  const notification = notificationOf(HEALTH, result, errorText)
+  const notification = buildNotification(HEALTH, result, errorText)
   return notification?.kind === 'issue' ? notification.problem : undefined
 }
 
@@ -54,7 +54,7 @@ describe('the subject of a notification', () => {
     [{ notify: 'issue', operation: 'health', 'github-token': '' }, undefined],
     [{ operation: 'health' }, undefined],
   ])('for the inputs %j is "%s"', (texts, expected) => {
-    expect(notificationOf(given(texts), outcome())?.subjects[0]).toBe(expected)
+    expect(buildNotification(given(texts), outcome())?.subjects[0]).toBe(expected)
   })
 
   const withoutFile = (texts: Texts) =>
@@ -101,7 +101,7 @@ describe('the problem that an alert issue reports', () => {
   })
 
   it('is not reported during maintenance, which does not count as a recovery either', () => {
-    expect(notificationOf(HEALTH, failedCheck(down(1), { operation: 'deploy' }))).toBeUndefined()
+    expect(buildNotification(HEALTH, failedCheck(down(1), { operation: 'deploy' }))).toBeUndefined()
   })
 
   it.each([
@@ -152,7 +152,7 @@ describe('the issue of a deploy', () => {
   const REVIEWED = { ...DEPLOY, 'expect-plan': 'pull-request' }
   const refused = outcome({ failure: { what: 'it was refused' } })
   const problemsOf = (texts: Texts) =>
-    [notificationOf(given(texts), refused, 'it was refused'), notificationIfKilled(given(texts))].map(
+    [buildNotification(given(texts), refused, 'it was refused'), notificationIfKilled(given(texts))].map(
       (each) => (each?.kind === 'issue' ? each.problem : undefined),
     )
 
@@ -179,7 +179,8 @@ describe('the issue of a deploy', () => {
 
   it('is closed by a plan without changes, after which the workflow skips its deploy', () => {
     const closedBy = (plan: Outcome['plan']) =>
-      notificationOf(given({ ...DEPLOY, operation: 'plan' }), outcome({ operation: 'plan', plan }))?.subjects
+      buildNotification(given({ ...DEPLOY, operation: 'plan' }), outcome({ operation: 'plan', plan }))
+        ?.subjects
     expect(closedBy({ ...rollPlan, stages: [] })).toEqual(
       expect.arrayContaining(['production plan', 'production deploy']),
     )
@@ -196,29 +197,29 @@ describe('a plan comment', () => {
   })
 
   it('has a digest only if the plan succeeded', () => {
-    expect(notificationOf(PLAN, planned)).toMatchObject({ digest: planned.planDigest })
-    expect(notificationOf(PLAN, { ...planned, failure: { what: 'it was cancelled' } })).toMatchObject({
+    expect(buildNotification(PLAN, planned)).toMatchObject({ digest: planned.planDigest })
+    expect(buildNotification(PLAN, { ...planned, failure: { what: 'it was cancelled' } })).toMatchObject({
       digest: '',
       markdown: expect.stringContaining('it was cancelled'),
     })
   })
 
   it('advises to approve and merge, instead of running deploy', () => {
-    const { markdown } = notificationOf(PLAN, planned) as { markdown: string }
+    const { markdown } = buildNotification(PLAN, planned) as { markdown: string }
     expect(markdown).toMatch(/^\*\*To apply this plan,\*\*.*approve the pull request, and merge it.*d{64}/)
     expect(markdown).not.toContain('run `deploy`')
   })
 
   it("fits GitHub's size limit if hosts send control characters", () => {
     const warnings = Array.from({ length: 200 }, (_, index) => `${index} ${'\u001b'.repeat(1000)}`)
-    const { markdown } = notificationOf(PLAN, { ...planned, warnings }) as { markdown: string }
+    const { markdown } = buildNotification(PLAN, { ...planned, warnings }) as { markdown: string }
     expect(markdown).toContain('{U+001B}')
     expect(markdown.length).toBeLessThan(65_000)
   })
 
   it('mentions merge conflicts if the cluster file is unusable', () => {
     const broken = outcome({ operation: 'plan', failure: { what: '1 invalid input' } })
-    expect(notificationOf({ ...PLAN, cluster: undefined }, broken)).toMatchObject({
+    expect(buildNotification({ ...PLAN, cluster: undefined }, broken)).toMatchObject({
       markdown: expect.stringMatching(/^\*\*No plan:\*\*.*merge conflicts[^]*1 invalid input/),
     })
   })

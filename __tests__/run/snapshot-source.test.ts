@@ -7,7 +7,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { Ci } from '../../src/ci/port.js'
 import { renderMessage } from '../../src/message.js'
 import { prepareSource, type SourceContext } from '../../src/run/restore/source.js'
-import { newRun, type NewRun, type Run } from '../../src/run/run.js'
+import { newRun, type RunOptions, type Run } from '../../src/run/run.js'
 import { altered, BIG_ENDIAN_SNAPSHOT, SNAPSHOT } from '../etcd/snapshot.fixture.js'
 import { localSession, SHELLS } from '../host/local-session.js'
 import { ownFolder } from '../host/private-directory.js'
@@ -58,7 +58,7 @@ const prepare = (from: string, more: Texts = {}) => {
     ...read,
     desired: { ...read.desired, snapshot: { ...read.desired.snapshot, dir: folder } },
   }
-  run = newRun({ ci, inputs, startedAt: now, signal: new AbortController().signal } as NewRun)
+  run = newRun({ ci, inputs, startedAt: now, signal: new AbortController().signal } as RunOptions)
   return prepareSource(run)
 }
 

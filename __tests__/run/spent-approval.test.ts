@@ -6,7 +6,7 @@ import { collectInputTexts } from '../../src/inputs/source.js'
 import { PLAN_NOT_APPROVED, planAgain } from '../../src/plan/blocked.js'
 import type { Stage, StageKind } from '../../src/plan/stage.js'
 import { layOutError } from '../../src/report/error-layout.js'
-import { adviseAfterApprovedRun } from '../../src/run/ending/spent-approval.js'
+import { adviseAfterApprovedRun } from '../../src/run/ending/outdated-approval.js'
 import type { Progress } from '../../src/run/run.js'
 import { commandBuilder } from '../../src/terminal/next-command.js'
 

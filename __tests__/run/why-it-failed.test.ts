@@ -58,10 +58,10 @@ const explain = async (hosts: readonly Host[], failure: Failure, seen?: HealthVe
   const run = {
     ci: { info: () => {} },
     inputs: { desired: w.desired },
-    place,
+    environment: place,
     progress,
     signal: new AbortController().signal,
-    part: (_: string, work: () => Promise<unknown>) => work(),
+    group: (_: string, work: () => Promise<unknown>) => work(),
   } as unknown as Run
   const sites = hosts.map((host, index) => siteOf(w.names[index]!, host))
   const error = await withFailureExplained(run, sites, () => Promise.reject(failure)).catch(

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { phaseOfGap } from '../../src/run/context/write-probe.js'
+import { phaseOfGap } from '../../src/run/context/rollout-probe.js'
 
 const SPANS = [
   { member: '', phase: 'preparation', from: 0, to: 100 },

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import { PASSED, type RollResult, type RollTask } from '../../src/engine/port.js'
+import { PASSED, type RolloutResult, type RolloutTask } from '../../src/engine/driver.js'
 import { simulateDefragment } from './defragment.js'
 import { playDefragmentations } from './play.js'
 import { scenarios } from './scenario.js'
@@ -10,9 +10,9 @@ import type { Engine } from './simulate.js'
 // slow/simulations.test.ts runs more scenarios.
 it('simulated defragmentations hold the invariants in 200 random scenarios', () => playDefragmentations(200))
 
-const waiting = ({ members }: RollTask): readonly string[] =>
+const waiting = ({ members }: RolloutTask): readonly string[] =>
   members.filter(({ roll }) => roll).map(({ name }) => name)
-const over = (task: RollTask): RollResult => ({
+const over = (task: RolloutTask): RolloutResult => ({
   rolled: waiting(task),
   reverted: undefined,
   untouched: [],
@@ -36,8 +36,8 @@ const together: Engine = async (task, _, world, signal) => {
 const withoutGate: Engine = (task, policy, world, signal) =>
   defragmentEngine(task, policy, world, signal, {
     ...DEFRAGMENT_RULES,
-    judgeMember: () => PASSED,
-    judgeCluster: () => PASSED,
+    checkMember: () => PASSED,
+    checkCluster: () => PASSED,
   })
 
 describe('the simulation catches a defragmentation that breaks an invariant', () => {

@@ -1,6 +1,6 @@
 import { defragmentEngine, DEFRAGMENT_RULES } from '../../src/engine/defragment.js'
-import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
-import { RollFailure } from '../../src/engine/stop.js'
+import type { RolloutPolicy, RolloutResult, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
+import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { Cluster } from './cluster.js'
 import type { Host } from './host.js'
 import { mendDisks } from './incarnations.js'
@@ -85,17 +85,17 @@ export const simulateDefragment = async (
 
 const endOf = async (
   engine: Engine,
-  task: RollTask,
-  policy: RollPolicy,
+  task: RolloutTask,
+  policy: RolloutPolicy,
   world: ClusterDriver,
   signal: AbortSignal,
 ): Promise<{ readonly kind: 'done' | 'stopped' | 'cancelled'; readonly sentence: string }> => {
   try {
     await finishTurnsStage(task, policy, world, signal)
-    const { rolled }: RollResult = await engine(task, policy, world, signal)
+    const { rolled }: RolloutResult = await engine(task, policy, world, signal)
     return { kind: 'done', sentence: rolled.join(', ') }
   } catch (error) {
-    if (!(error instanceof RollFailure)) throw error
+    if (!(error instanceof RolloutFailure)) throw error
     return { kind: error.cancelled ? 'cancelled' : 'stopped', sentence: error.message }
   }
 }
@@ -105,7 +105,7 @@ const taskOf = (
   { hosts, turns }: Cluster,
   isDone: (host: Host) => boolean,
   hooks: boolean,
-): RollTask | undefined =>
+): RolloutTask | undefined =>
   hosts.every(isDone) && !hasTurnsToFinish(turns, hooks)
     ? undefined
     : {

@@ -1,5 +1,5 @@
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
-import type { HealthHosts, HostReading, ClusterDriver } from '../../src/engine/port.js'
+import type { HealthHosts, HostReading, ClusterDriver } from '../../src/engine/driver.js'
 
 export const portReading = (
   isOpen: boolean,

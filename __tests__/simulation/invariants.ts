@@ -1,4 +1,4 @@
-import type { RollResult, RollTask } from '../../src/engine/port.js'
+import type { RolloutResult, RolloutTask } from '../../src/engine/driver.js'
 import type { Cluster } from './cluster.js'
 import type { Build } from './host.js'
 import type { RunOfScenario, Scenario } from './scenario.js'
@@ -8,8 +8,8 @@ import type { Done } from './world.js'
 export interface Ended {
   readonly kind: 'rolled' | 'stopped' | 'cancelled' | 'died'
   readonly sentence: string
-  readonly result?: RollResult
-  readonly task: RollTask
+  readonly result?: RolloutResult
+  readonly task: RolloutTask
   readonly before: readonly { readonly stops: number; readonly files: Build }[]
   readonly leader: string | undefined
   readonly done: readonly Done[]

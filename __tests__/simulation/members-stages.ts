@@ -1,6 +1,6 @@
 import type { Engine } from '../../src/engine/engine.js'
 import { createJoinEngine, MEMBER_RULES, removeEngine } from '../../src/engine/members.js'
-import type { RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
+import type { RolloutResult, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
 import { Failure } from '../../src/failure.js'
 import { stageKindsOf } from '../../src/plan/stages/planners.js'
 import type { Cluster } from './cluster.js'
@@ -26,8 +26,8 @@ const isKind = (kind: string): kind is Kind => (KINDS as readonly string[]).incl
 
 /** The engines and rules that do the work. A test may substitute a broken one. */
 export interface Hands {
-  readonly join: Engine<RollResult>
-  readonly remove: Engine<RollResult>
+  readonly join: Engine<RolloutResult>
+  readonly remove: Engine<RolloutResult>
   /** The order of stages. */
   readonly stages: readonly Kind[]
   /** Returns whether this member must be replaced. */
@@ -59,7 +59,7 @@ const POLICY = {
   allowDowntime: true,
 }
 
-/** Plans for the current members and applies the plan stage by stage. Throws RollFailure. */
+/** Plans for the current members and applies the plan stage by stage. Throws RolloutFailure. */
 export const carryOut = async (
   { cluster, isWanted, world, signal, version, hooks }: Around,
   { join, remove: removal, stages, isLost }: Hands,
@@ -67,7 +67,7 @@ export const carryOut = async (
   const { hosts } = cluster
   const policy = withHooks(POLICY, hooks)
   const change = async (
-    engine: Engine<RollResult>,
+    engine: Engine<RolloutResult>,
     act: 'join' | 'remove',
     moving: readonly Host[],
   ): Promise<void> => {
@@ -80,7 +80,7 @@ export const carryOut = async (
       ...(worksOf(cluster, host) === 'no' ? { isOld: true as const } : {}),
     })
     const staying = hosts.filter((host) => host.seat === 'voter' && !moving.includes(host))
-    const members: RollTask['members'] = [
+    const members: RolloutTask['members'] = [
       ...staying.map(taskOf),
       ...moving.map((host) => ({
         ...taskOf(host),
@@ -88,7 +88,7 @@ export const carryOut = async (
         ...(act === 'join' ? { joins: peerUrlOf(host.name) } : { leaves: host.memberId }),
       })),
     ]
-    const task: RollTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
+    const task: RolloutTask = { members, act, clusterId: CLUSTER_ID, minorUpgrade: false }
     await engine(task, policy, world, signal, MEMBER_RULES)
   }
   /** Sets data aside, and checks the data preservation invariant. */

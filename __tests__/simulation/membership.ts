@@ -1,4 +1,4 @@
-import type { ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterDriver } from '../../src/engine/driver.js'
 import { Failure } from '../../src/failure.js'
 import type { Cluster } from './cluster.js'
 import { entriesOf, type Host } from './host.js'
@@ -33,7 +33,7 @@ export const membership = (
   cluster: Cluster,
   onHost: OnHost,
   { stops, changes, tookPart }: Watch,
-): Pick<ClusterDriver, 'addLearner' | 'found' | 'promote' | 'readdress' | 'remove'> => {
+): Pick<ClusterDriver, 'addLearner' | 'startNewMember' | 'promote' | 'updatePeerUrls' | 'remove'> => {
   const refuse = (why: string): never => {
     throw new Failure({ what: 'the member list was not changed', why })
   }
@@ -56,7 +56,7 @@ export const membership = (
         cluster.seat(host, 'learner')
         return host.memberId
       }),
-    found: (name) =>
+    startNewMember: (name) =>
       onHost('found', name, (host) => {
         host.files = host.staged
         if (!host.process?.voting) cluster.start(host)
@@ -75,7 +75,7 @@ export const membership = (
         cluster.seat(host, 'voter')
         host.votesFrom = cluster.now + APPLIES_AFTER_MS
       }),
-    readdress: (id, _, through) =>
+    updatePeerUrls: (id, _, through) =>
       onHost('readdress', through, () => {
         if (cluster.leader === undefined) refuse('etcdserver: request timed out')
         if (!find(({ memberId }) => memberId === id)) refuse('member not found')

@@ -1,5 +1,5 @@
 import type { MemberListed, StatusEntry } from '../../src/cluster/status/answers.js'
-import type { ClusterView, MemberView } from '../../src/engine/port.js'
+import type { ClusterView, MemberView } from '../../src/engine/driver.js'
 import type { Cluster } from './cluster.js'
 import { entriesOf, type Host } from './host.js'
 

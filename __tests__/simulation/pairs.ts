@@ -9,9 +9,9 @@ import type { Host } from './host.js'
 export const provePair = (
   { hosts, now }: Cluster,
   host: Host,
-  { beside, serves }: Parameters<VerifyCertificate>[1],
+  { peers, serves }: Parameters<VerifyCertificate>[1],
 ): void => {
-  for (const { name, process, cutUntil } of [host, ...hosts.filter(({ name }) => beside.includes(name))]) {
+  for (const { name, process, cutUntil } of [host, ...hosts.filter(({ name }) => peers.includes(name))]) {
     if (cutUntil > now) throw new Error(`${name}: no answer`)
     if (!process || process.build.behaviour === 'no-start') throw new Error(`${name}: connection refused`)
   }

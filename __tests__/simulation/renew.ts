@@ -1,7 +1,7 @@
 import fc from 'fast-check'
-import type { RollPolicy, RollResult, RollTask } from '../../src/engine/port.js'
+import type { RolloutPolicy, RolloutResult, RolloutTask } from '../../src/engine/driver.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
-import { finishEarlier } from '../../src/engine/roll.js'
+import { resolveUnconfirmedEngine } from '../../src/engine/rolling-restart.js'
 import { Cluster } from './cluster.js'
 import type { Build, Host } from './host.js'
 import { judgeRenewal } from './invariants.js'
@@ -83,12 +83,12 @@ export const renewals: fc.Arbitrary<Renewal> = fc.record({
 
 /** The two engines that a deploy calls. A test may break either. */
 export interface Engines {
-  readonly settle: (task: RollTask, policy: RollPolicy, run: SimulatedRun) => Promise<readonly string[]>
-  readonly renew: (task: RollTask, policy: RollPolicy, run: SimulatedRun) => Promise<RollResult>
+  readonly settle: (task: RolloutTask, policy: RolloutPolicy, run: SimulatedRun) => Promise<readonly string[]>
+  readonly renew: (task: RolloutTask, policy: RolloutPolicy, run: SimulatedRun) => Promise<RolloutResult>
 }
 
 export const ENGINES: Engines = {
-  settle: (task, policy, { world, signal }) => finishEarlier(task, policy, world, signal),
+  settle: (task, policy, { world, signal }) => resolveUnconfirmedEngine(task, policy, world, signal),
   renew: (task, policy, { world, prove, signal }) =>
     createRenewalEngine(prove)(task, policy, world, signal, RENEW_RULES),
 }
@@ -162,10 +162,10 @@ const clusterOf = (renewal: Renewal, random: () => number): Cluster => {
  */
 const deploy = async (
   cluster: Cluster,
-  policy: RollPolicy,
+  policy: RolloutPolicy,
   run: SimulatedRun,
   { settle, renew }: Engines,
-): Promise<RollResult> => {
+): Promise<RolloutResult> => {
   const first = taskOf(cluster)
   const members = first.members.map((member, index) => ({
     ...member,
@@ -190,7 +190,7 @@ const isCutOff = ({ files }: Host): boolean => files.pair === 'refused'
  * Returns the task that a plan would produce. While members are isolated, it covers only them and needs no
  * quorum.
  */
-const taskOf = ({ hosts, leader }: Cluster): RollTask => {
+const taskOf = ({ hosts, leader }: Cluster): RolloutTask => {
   const repairs = hosts.some(isCutOff)
   const isLeft = hosts.some(({ timerAt }) => timerAt !== undefined)
   return {

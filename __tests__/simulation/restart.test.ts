@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { PASSED } from '../../src/engine/port.js'
+import { PASSED } from '../../src/engine/driver.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
 import { simulateDefragment } from './defragment.js'
 import { play } from './play.js'
@@ -31,7 +31,7 @@ it.each(['restart', 'reboot'] as const)(
 )
 
 it('the simulation catches restarts without health checks between members', async () => {
-  const rules = { ...RESTART_RULES, judgeMember: () => PASSED, judgeCluster: () => PASSED }
+  const rules = { ...RESTART_RULES, checkMember: () => PASSED, checkCluster: () => PASSED }
   const holdsLaw2 = async (scenario: Scenario) =>
     !(await simulateRestart(scenario, 'restart', rules)).violations.some((one) =>
       one.startsWith('one voter at a time'),

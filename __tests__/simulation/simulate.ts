@@ -1,8 +1,8 @@
 import { finishTurnsStage, hasTurnsToFinish, withHooks } from './turns.js'
 import { minorOf } from '../../src/cluster/version.js'
-import type { RollPolicy, RollResult, RollTask, ClusterDriver } from '../../src/engine/port.js'
-import { finishEarlier, rollEngine } from '../../src/engine/roll.js'
-import { RollFailure } from '../../src/engine/stop.js'
+import type { RolloutPolicy, RolloutResult, RolloutTask, ClusterDriver } from '../../src/engine/driver.js'
+import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../src/engine/rolling-restart.js'
+import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { Cluster } from './cluster.js'
 import type { Build } from './host.js'
 import { convergesAtOnce, type Ended, judgeRun } from './invariants.js'
@@ -13,11 +13,11 @@ import { Stage } from './stages.js'
 import { type SimulatedRun, startRun } from './world.js'
 
 export type Engine = (
-  task: RollTask,
-  policy: RollPolicy,
+  task: RolloutTask,
+  policy: RolloutPolicy,
   world: ClusterDriver,
   signal: AbortSignal,
-) => Promise<RollResult>
+) => Promise<RolloutResult>
 
 export interface Simulated {
   readonly violations: readonly string[]
@@ -32,7 +32,10 @@ const TIMEOUT_MS = 20_000
 export const RUNS_TO_CONVERGE = 3
 
 /** Simulates the runs with faults, then repairs the cluster and expects fault-free runs to converge. */
-export const simulate = async (scenario: Scenario, engine: Engine = rollEngine): Promise<Simulated> => {
+export const simulate = async (
+  scenario: Scenario,
+  engine: Engine = rollingRestartEngine,
+): Promise<Simulated> => {
   const random = randomFrom(scenario.seed)
   const old = buildOf(scenario, 'good', 'old', scenario.from)
   const staged = scenario.behaviours.map((kind, index) =>
@@ -54,7 +57,7 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
     const ended = await playRun(cluster, task, run, random, async ({ world, signal }) => {
       const policy = withHooks(policyOf(scenario.soakMs, cluster.hosts.length), run.hooks)
       const left = task.members.some(({ unconfirmed }) => unconfirmed)
-      const undone = left ? await finishEarlier(task, policy, world, signal) : []
+      const undone = left ? await resolveUnconfirmedEngine(task, policy, world, signal) : []
       const now = left ? taskOf(cluster, scenario, stage, run.hooks) : task
       if (!now) return { rolled: [], reverted: undefined, untouched: [] }
       await finishTurnsStage(now, policy, world, signal)
@@ -88,10 +91,10 @@ export const simulate = async (scenario: Scenario, engine: Engine = rollEngine):
 /** Simulates one deploy until it ends or its runner dies. `task` comes from its first plan. */
 export const playRun = async (
   cluster: Cluster,
-  task: RollTask,
+  task: RolloutTask,
   run: RunOfScenario,
   random: () => number,
-  deploy: (run: SimulatedRun) => Promise<RollResult>,
+  deploy: (run: SimulatedRun) => Promise<RolloutResult>,
 ): Promise<Ended> => {
   const started = startRun(cluster, run, random)
   const { died, done } = started
@@ -104,7 +107,7 @@ export const playRun = async (
     if (result === 'died') return { ...common, kind: 'died', sentence: '' }
     return { ...common, kind: 'rolled', result, sentence: result.rolled.join(', ') }
   } catch (error) {
-    if (!(error instanceof RollFailure)) throw error
+    if (!(error instanceof RolloutFailure)) throw error
     const kind = error.cancelled ? 'cancelled' : 'stopped'
     return { ...common, kind, result: error.result, sentence: error.message }
   }
@@ -115,7 +118,7 @@ export const storyOf = ({ done, kind, sentence }: Ended): string[] => [
   `${kind}: ${sentence}`,
 ]
 
-export const policyOf = (soakMs: number, size: number): RollPolicy => ({
+export const policyOf = (soakMs: number, size: number): RolloutPolicy => ({
   timeoutMs: TIMEOUT_MS,
   soakMs,
   pollMs: 500,
@@ -125,7 +128,12 @@ export const policyOf = (soakMs: number, size: number): RollPolicy => ({
 })
 
 /** Returns the task that a plan would produce, or undefined if the cluster is in the desired state. */
-const taskOf = (cluster: Cluster, { to }: Scenario, stage: Stage, hooks: boolean): RollTask | undefined => {
+const taskOf = (
+  cluster: Cluster,
+  { to }: Scenario,
+  stage: Stage,
+  hooks: boolean,
+): RolloutTask | undefined => {
   stage.holdBack()
   const members = cluster.hosts.map((host) => ({
     unconfirmed: host.timerAt !== undefined,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rollEngine } from '../../src/engine/roll.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { playEveryPoint, threeMembers } from './every-point.js'
 import { playStagedRolls } from './play.js'
 import { QUIET } from './scenario.js'
@@ -29,7 +29,10 @@ it('the simulation catches an engine that restarts more members than stop-after 
   const { violations } = await simulate(
     { ...threeMembers('3.6.14', [QUIET]), stages: [1] },
     (task, ...rest) =>
-      rollEngine({ ...task, members: task.members.map((member) => ({ ...member, roll: true })) }, ...rest),
+      rollingRestartEngine(
+        { ...task, members: task.members.map((member) => ({ ...member, roll: true })) },
+        ...rest,
+      ),
   )
   expect(violations).toContainEqual(expect.stringMatching(/^restarted .*, expected were etcd-1$/))
 })

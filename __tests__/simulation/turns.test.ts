@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { rollEngine } from '../../src/engine/roll.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { playEveryPoint, type Sweep, threeMembers } from './every-point.js'
 import { QUIET } from './scenario.js'
 import { type Engine, simulate } from './simulate.js'
@@ -18,7 +18,7 @@ it.each<[string, Engine]>([
   [
     'skips after-member',
     (task, policy, world, signal) =>
-      rollEngine(
+      rollingRestartEngine(
         task,
         policy,
         { ...world, hook: async (when, member) => when === 'after' || world.hook(when, member) },
@@ -27,7 +27,7 @@ it.each<[string, Engine]>([
   ],
   [
     'cuts the soak short',
-    (task, policy, world, signal) => rollEngine(task, { ...policy, soakMs: 0 }, world, signal),
+    (task, policy, world, signal) => rollingRestartEngine(task, { ...policy, soakMs: 0 }, world, signal),
   ],
 ])('the simulation catches an engine that %s', async (_, engine) => {
   const { violations } = await simulate(threeMembers('3.5.33', [{ ...QUIET, hooks: true }]), engine)

@@ -1,7 +1,7 @@
 import { canAdvanceTurn, type UnfinishedTurn } from '../../src/cluster/roll/turn.js'
 import { finishEarlierTurns } from '../../src/engine/end-of-turn.js'
-import { defineEngine, ROLL_RULES } from '../../src/engine/engine.js'
-import type { ClusterDriver, RollPolicy, RollTask, TurnMarkers } from '../../src/engine/port.js'
+import { defineEngine, DEFAULT_RULES } from '../../src/engine/engine.js'
+import type { ClusterDriver, RolloutPolicy, RolloutTask, TurnMarkers } from '../../src/engine/driver.js'
 import type { Host } from './host.js'
 
 /** An observation takes effect a little later than the engine starts its clock. */
@@ -79,7 +79,7 @@ export const simulatedTurnMarkers = (
   }
 }
 
-export const withHooks = (policy: RollPolicy, hooks: boolean): RollPolicy => ({
+export const withHooks = (policy: RolloutPolicy, hooks: boolean): RolloutPolicy => ({
   ...policy,
   hasBeforeHook: hooks,
   hasAfterHook: hooks,
@@ -90,8 +90,8 @@ export const hasTurnsToFinish = ({ markers }: TurnLedger, hooks: boolean): boole
 
 /** Carries out the stage `finish-turns`, as it is planned before a stage that has this task. */
 export const finishTurnsStage = async (
-  task: RollTask,
-  policy: RollPolicy,
+  task: RolloutTask,
+  policy: RolloutPolicy,
   world: ClusterDriver,
   signal: AbortSignal,
 ): Promise<void> => {
@@ -103,5 +103,5 @@ export const finishTurnsStage = async (
   if (members.length === 0) return
   const engine = defineEngine((work) => finishEarlierTurns(work, members))
   const idle = task.members.map((member) => ({ ...member, roll: false }))
-  await engine({ ...task, members: idle }, policy, world, signal, ROLL_RULES)
+  await engine({ ...task, members: idle }, policy, world, signal, DEFAULT_RULES)
 }

@@ -1,4 +1,4 @@
-import type { ClusterView, ClusterDriver } from '../../src/engine/port.js'
+import type { ClusterView, ClusterDriver } from '../../src/engine/driver.js'
 import type { VerifyCertificate } from '../../src/engine/renew.js'
 import { NO_EXIT_REASON } from '../../src/etcd/exit-reason.js'
 import { Failure } from '../../src/failure.js'
@@ -254,12 +254,12 @@ export const startRun = (
         host.kept = undefined
         return 'confirmed'
       }),
-    revert: (member) =>
+    rollBack: (member) =>
       onHost('revert', member, (host) => {
         if (restartsOnRevert(host)) stops(host)
         cluster.putBack(host)
       }),
-    leftChange: (member) => onHost('leftChange', member, leftChangeOf),
+    inspectUnconfirmed: (member) => onHost('leftChange', member, leftChangeOf),
     requireRoomToDefragment: () => Promise.resolve(),
     defragment: async (member) => {
       await onHost('defragment', member, (host) => {
@@ -273,7 +273,7 @@ export const startRun = (
     ...membership(cluster, onHost, { stops, changes, tookPart: () => tookPart }),
     connectedPeers: (member) =>
       Promise.resolve(cluster.hosts.filter(({ name, process }) => name !== member && process).length),
-    lastWords: (member) => onHost('lastWords', member, () => NO_EXIT_REASON),
+    readExitReason: (member) => onHost('lastWords', member, () => NO_EXIT_REASON),
     turns: simulatedTurnMarkers(cluster, call),
     hook: async (when, member) => {
       // A removed member does not need to be undrained.

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import type { Engine } from '../../src/engine/engine.js'
 import { MEMBER_RULES } from '../../src/engine/members.js'
-import { PASSED, type RollResult, type RollTask } from '../../src/engine/port.js'
+import { PASSED, type RolloutResult, type RolloutTask } from '../../src/engine/driver.js'
 import { GOOD, type Hands } from '../simulation/members-stages.js'
 import { memberScenarios, simulateMembers } from '../simulation/members.js'
 import { SEED } from '../simulation/play.js'
@@ -11,13 +11,13 @@ import { SEED } from '../simulation/play.js'
 const { join, remove, stages } = GOOD
 
 /** Treats every started member as if it had caught up. */
-const withoutPatience: Engine<RollResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
+const withoutPatience: Engine<RolloutResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
   join(task, policy, world, signal, {
     ...rules,
-    judgeMember: (view, want) => (want.version === undefined ? rules.judgeMember(view, want) : PASSED),
+    checkMember: (view, want) => (want.version === undefined ? rules.checkMember(view, want) : PASSED),
   })
 
-const withoutLearner: Engine<RollResult> = (task, policy, world, signal, rules) => {
+const withoutLearner: Engine<RolloutResult> = (task, policy, world, signal, rules) => {
   const addLearner = async (member: string, through: string): Promise<string> => {
     const id = await world.addLearner(member, through)
     await world.promote(member, id, through)
@@ -27,20 +27,20 @@ const withoutLearner: Engine<RollResult> = (task, policy, world, signal, rules) 
 }
 
 /** Ignores the health of the other members. */
-const withoutGate: Engine<RollResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
+const withoutGate: Engine<RolloutResult> = (task, policy, world, signal, rules = MEMBER_RULES) =>
   remove(task, policy, world, signal, {
-    judgeMember: () => PASSED,
-    judgeCluster: () => PASSED,
+    checkMember: () => PASSED,
+    checkCluster: () => PASSED,
     nextMember: (view, asked, done) => rules.nextMember(view, asked, done, []),
   })
 
-const finished = ({ members }: RollTask): RollResult => ({
+const finished = ({ members }: RolloutTask): RolloutResult => ({
   rolled: members.map(({ name }) => name),
   reverted: undefined,
   untouched: [],
 })
 
-const allAtOnce: Engine<RollResult> = async (task, _, world) => {
+const allAtOnce: Engine<RolloutResult> = async (task, _, world) => {
   const through = task.members.find(({ leaves }) => leaves === undefined)?.name ?? ''
   for (const { leaves } of task.members) {
     if (leaves !== undefined) await world.remove(leaves, through).catch(() => undefined)
@@ -48,12 +48,12 @@ const allAtOnce: Engine<RollResult> = async (task, _, world) => {
   return finished(task)
 }
 
-const withoutVote: Engine<RollResult> = async (task, _, world) => {
+const withoutVote: Engine<RolloutResult> = async (task, _, world) => {
   const through = task.members.find(({ joins }) => joins === undefined)?.name ?? ''
   for (const { name, joins } of task.members) {
     if (joins === undefined) continue
     await world.addLearner(name, through).catch(() => undefined)
-    await world.found(name).catch(() => undefined)
+    await world.startNewMember(name).catch(() => undefined)
   }
   return finished(task)
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { HealthBaseline } from '../../src/cluster/roll/restarts.js'
 import { RESTART_RULES, restartEngine } from '../../src/engine/restart.js'
-import { rollEngine } from '../../src/engine/roll.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
 import { POLICY, setUp } from '../engine/rolling.fixture.js'
 import { portReading, simulatedHealthHosts } from '../simulation/health-hosts.js'
 import { play, SEED } from '../simulation/play.js'
@@ -14,7 +14,7 @@ it('simulated rolling changes that compare health before and after each restart 
     const markers = new Map<string, HealthBaseline>()
     return simulate(scenario, (task, policy, world, signal) => {
       const health = simulatedHealthHosts(world, markers, () => portReading(true))
-      return rollEngine(task, policy, { ...world, health }, signal)
+      return rollingRestartEngine(task, policy, { ...world, health }, signal)
     })
   }
   return play(scenarios, simulateWithGate, ['rolled', 'stopped', 'died'], { numRuns: 100, seed: SEED })

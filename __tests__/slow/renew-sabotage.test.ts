@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { PASSED, type ClusterDriver } from '../../src/engine/port.js'
+import { PASSED, type ClusterDriver } from '../../src/engine/driver.js'
 import { RENEW_RULES, createRenewalEngine } from '../../src/engine/renew.js'
-import { RollFailure } from '../../src/engine/stop.js'
+import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { SEED } from '../simulation/play.js'
 import { ENGINES, type Engines, renewals, simulateRenewal } from '../simulation/renew.js'
 
@@ -18,7 +18,7 @@ const withRestart = withCalls((world) => ({
   swap: (member) => world.swap(member).then(() => world.restart(member)),
 }))
 
-const withoutRevert = withCalls(() => ({ revert: () => Promise.resolve() }))
+const withoutRevert = withCalls(() => ({ rollBack: () => Promise.resolve() }))
 
 const withoutConfirmation = withCalls((world) => ({
   disarm: () => Promise.resolve('confirmed'),
@@ -41,14 +41,14 @@ const withoutCancel: Renew = (task, policy, run) =>
 const withoutGate: Renew = (task, policy, { world, prove, signal }) =>
   createRenewalEngine(prove)(task, policy, world, signal, {
     ...RENEW_RULES,
-    judgeMember: () => PASSED,
-    judgeCluster: () => PASSED,
+    checkMember: () => PASSED,
+    checkCluster: () => PASSED,
   })
 
 /** Continues with the other members after a rollback. */
 const withoutStop: Renew = (task, policy, run) =>
   ENGINES.renew(task, policy, run).catch((error: unknown) => {
-    if (!(error instanceof RollFailure) || error.result.reverted === undefined) throw error
+    if (!(error instanceof RolloutFailure) || error.result.reverted === undefined) throw error
     const { untouched } = error.result
     const members = task.members.map((member) => ({ ...member, roll: untouched.includes(member.name) }))
     return withoutStop({ ...task, members }, policy, run)
@@ -65,7 +65,7 @@ const withoutRepair: Renew = (task, policy, run) =>
 const confirmingLeftovers: Engines['settle'] = (task, policy, run) =>
   ENGINES.settle(task, policy, {
     ...run,
-    world: { ...run.world, leftChange: () => Promise.resolve(undefined) },
+    world: { ...run.world, inspectUnconfirmed: () => Promise.resolve(undefined) },
   })
 
 it.each<[what: string, engines: Partial<Engines>, invariant: RegExp]>([

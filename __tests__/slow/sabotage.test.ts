@@ -1,25 +1,25 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { ROLL_RULES } from '../../src/engine/engine.js'
-import { type ClusterView, PASSED, type RollTask, type ClusterDriver } from '../../src/engine/port.js'
-import { rollEngine } from '../../src/engine/roll.js'
-import { RollFailure } from '../../src/engine/stop.js'
+import { DEFAULT_RULES } from '../../src/engine/engine.js'
+import { type ClusterView, PASSED, type RolloutTask, type ClusterDriver } from '../../src/engine/driver.js'
+import { rollingRestartEngine } from '../../src/engine/rolling-restart.js'
+import { RolloutFailure } from '../../src/engine/rollout-failure.js'
 import { findLeader } from '../../src/engine/view.js'
-import { nextMember } from '../../src/engine/work.js'
+import { nextMember } from '../../src/engine/state.js'
 import { type Scenario, scenarios, unguarded } from '../simulation/scenario.js'
 import { type Engine, simulate } from '../simulation/simulate.js'
 
 /** Every member passes, regardless of its health. */
 const withoutGate: Engine = (task, policy, world, signal) =>
-  rollEngine(task, policy, world, signal, {
-    ...ROLL_RULES,
-    judgeMember: () => PASSED,
-    judgeCluster: () => PASSED,
+  rollingRestartEngine(task, policy, world, signal, {
+    ...DEFAULT_RULES,
+    checkMember: () => PASSED,
+    checkCluster: () => PASSED,
   })
 
 const leaderFirst: Engine = (task, policy, world, signal) =>
-  rollEngine(task, policy, world, signal, {
-    ...ROLL_RULES,
+  rollingRestartEngine(task, policy, world, signal, {
+    ...DEFAULT_RULES,
     nextMember: (view, asked, done, sick) => {
       const next = nextMember(view, asked, done, sick)
       const leader = findLeader(view)?.name
@@ -41,18 +41,18 @@ const withOldEyes: Engine = (task, policy, world, signal) => {
     return outcome
   }
   const observe = async (): Promise<ClusterView> => seen ?? world.observe()
-  return rollEngine(task, policy, { ...world, restart, disarm, observe }, signal)
+  return rollingRestartEngine(task, policy, { ...world, restart, disarm, observe }, signal)
 }
 
 /** Continues with the remaining members after one fails, as if it had succeeded. */
 const withoutStop: Engine = async (task, policy, world, signal) => {
   try {
-    return await rollEngine(task, policy, world, signal)
+    return await rollingRestartEngine(task, policy, world, signal)
   } catch (error) {
-    const failed = error instanceof RollFailure && !error.cancelled ? error.result.reverted : undefined
+    const failed = error instanceof RolloutFailure && !error.cancelled ? error.result.reverted : undefined
     if (failed === undefined) throw error
     const view = await world.observe()
-    const members: RollTask['members'] = task.members.map((member) => {
+    const members: RolloutTask['members'] = task.members.map((member) => {
       const version = view.members.find(({ name }) => name === member.name)?.status?.version
       return member.name === failed ? { ...member, roll: false, version: version ?? member.version } : member
     })
@@ -62,11 +62,11 @@ const withoutStop: Engine = async (task, policy, world, signal) => {
 
 /** Assumes that every member belongs to the cluster that answers, even if that was bootstrapped again. */
 const intoAnyLife: Engine = (task, policy, world, signal) =>
-  rollEngine(task, policy, world, signal, {
-    ...ROLL_RULES,
-    judgeCluster: (view, want) => {
+  rollingRestartEngine(task, policy, world, signal, {
+    ...DEFAULT_RULES,
+    checkCluster: (view, want) => {
       const listed = view.listed?.map((row) => ({ ...row, clientUrls: ['https://somewhere:2379'] }))
-      return ROLL_RULES.judgeCluster({ ...view, listed }, want)
+      return DEFAULT_RULES.checkCluster({ ...view, listed }, want)
     },
   })
 
@@ -124,7 +124,7 @@ const INTO_ANOTHER = /durability: \S+ was started with its data into a cluster t
 
 describe('with replaced disks and units that do not check for the WAL', () => {
   it('the simulation detects lost writes when a quorum bootstraps an empty cluster', async () => {
-    expect(await isCaught(rollEngine, FOUNDED_ANEW, unguarded)).toBe(true)
+    expect(await isCaught(rollingRestartEngine, FOUNDED_ANEW, unguarded)).toBe(true)
   }, 120_000)
 
   it('the simulation detects an engine that starts the surviving member in the empty cluster', async () => {
@@ -132,6 +132,6 @@ describe('with replaced disks and units that do not check for the WAL', () => {
   }, 120_000)
 
   it('the real engine never starts the surviving member in the empty cluster', async () => {
-    expect(await isCaught(rollEngine, INTO_ANOTHER, unguarded)).toBe(false)
+    expect(await isCaught(rollingRestartEngine, INTO_ANOTHER, unguarded)).toBe(false)
   }, 120_000)
 })

@@ -1,4 +1,4 @@
-/** Issues and stages the new pairs of members that keep another tool's layout. */
+/** Issues and stages new key pairs (key and certificate) for adopted members. */
 import type { Member } from '../cluster/member.js'
 import { toolkitOf } from '../host/as-member.js'
 import { type PairInPlace, stagePairsInPlace } from '../host/adopted-pairs.js'
@@ -6,11 +6,11 @@ import { adoptedRenewal } from '../plan/adopted/certificates.js'
 import { hostOf } from '../plan/state/hosts.js'
 import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 
-export type Issuing = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>
+export type IssuingContext = Pick<ApplyContext, 'desired' | 'observed' | 'materials' | 'startedAt'>
 
 /** Equal requests get the same pair. */
 const issueAdoptedPairs = (
-  { desired, observed, materials, startedAt }: Issuing,
+  { desired, observed, materials, startedAt }: IssuingContext,
   member: Member,
 ): Promise<readonly PairInPlace[]> =>
   Promise.all(
@@ -24,14 +24,17 @@ const issueAdoptedPairs = (
     ),
   )
 
-/** The new pairs of a member's client port and peer port. One that stays is absent. */
+/** The new key pairs for a member's client port and peer port. A pair that is not renewed is absent. */
 export type NewPairs = Readonly<Partial<Record<PairInPlace['role'], CertificatePair>>>
 
 /**
  * Issues the keys and certificates that a renewal gives a member's client port and peer port, in any layout.
  * A second call returns the same ones. Throws Failure.
  */
-export const newPairsOf = async (context: Issuing, { member, site }: HostContext): Promise<NewPairs> => {
+export const issueNewPairs = async (
+  context: IssuingContext,
+  { member, site }: HostContext,
+): Promise<NewPairs> => {
   if (site.layout.adopted) {
     return Object.fromEntries((await issueAdoptedPairs(context, member)).map((pair) => [pair.role, pair]))
   }
@@ -43,11 +46,14 @@ export const newPairsOf = async (context: Issuing, { member, site }: HostContext
  * Issues an adopted member's new keys and certificates, and adds them to the files that are staged on its
  * host. Throws Failure.
  */
-export const stageAdoptedPairs = async (context: Issuing, { member, site }: HostContext): Promise<void> => {
-  const rights = toolkitOf(site)?.process ?? site.discovery?.process
-  if (rights === undefined) throw new Error(`the user of ${member.name} is not known`)
+export const stageAdoptedPairs = async (
+  context: IssuingContext,
+  { member, site }: HostContext,
+): Promise<void> => {
+  const runAs = toolkitOf(site)?.process ?? site.discovery?.process
+  if (runAs === undefined) throw new Error(`the user of ${member.name} is not known`)
   const pairs = await issueAdoptedPairs(context, member)
   const distinct = new Map(pairs.map((pair) => [`${pair.keyPath}\t${pair.certificatePath}`, pair]))
 
-  await stagePairsInPlace(site, rights, [...distinct.values()])
+  await stagePairsInPlace(site, runAs, [...distinct.values()])
 }

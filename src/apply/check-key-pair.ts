@@ -1,7 +1,8 @@
 /*
- * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So the etcd that
- * will use a certificate checks it, in a scratch member on the host (host/check-key-pair.ts). If that check
- * cannot run, the run continues: a restart or renewal that fails is still rolled back.
+ * Go's TLS rejects certificates that OpenSSL accepts, and its rules differ between releases. So each
+ * certificate is tested with the etcd binary that will use it, in a temporary etcd on the host
+ * (host/check-key-pair.ts). If that test cannot run, the run continues: a restart or renewal that fails is
+ * still rolled back.
  */
 import { whyKeyPairRejected } from '../etcd/exit-reason.js'
 import { Failure } from '../failure.js'
@@ -14,21 +15,21 @@ import type { ApplyContext, CertificatePair, HostContext } from './context.js'
 import { etcdBinary, type StoredRelease } from './release.js'
 
 /** The release and the CA file that a certificate must work with. */
-interface Setup {
+interface TlsSetup {
   /** Absent: the release in `bin-dir`. */
   readonly release?: StoredRelease | undefined
   readonly caPem: string
 }
 
 /**
- * Has a temporary etcd on the host try a new key and certificate before they are installed. Throws Failure
- * with the TLS error if etcd rejects them, and only logs if they could not be tried.
+ * Tests a new key and certificate in a temporary etcd on the host before they are installed. Throws Failure
+ * with the TLS error if etcd rejects them, and only logs if they could not be tested.
  */
 export const requireEtcdAcceptsNewPair = async (
   context: ApplyContext,
   host: HostContext,
   pair: CertificatePair,
-  setup: Setup,
+  setup: TlsSetup,
 ): Promise<void> => {
   const { say } = context
   const { member, site } = host
@@ -55,14 +56,14 @@ const adviceOnNewPair = (why: string): string => {
 const CLOCK_ADVICE = 'synchronise the clocks of that host and this machine (NTP)'
 
 /**
- * Has a temporary etcd on the host try the key and certificate that a member keeps, with the release and CA
- * file that its restart brings. The key stays on the host. Throws Failure if they work now and would not work
- * after the restart.
+ * Tests a member's current key and certificate in a temporary etcd on the host, with the release and CA file
+ * that it will have after its restart. The key stays on the host. Throws Failure if they work now and would
+ * not work after the restart.
  */
-export const requireEtcdAcceptsKeptPair = async (
+export const requireEtcdAcceptsCurrentPair = async (
   context: ApplyContext,
   host: HostContext,
-  { release, caChanges }: Pick<Setup, 'release'> & { readonly caChanges: boolean },
+  { release, caChanges }: Pick<TlsSetup, 'release'> & { readonly caChanges: boolean },
 ): Promise<void> => {
   const { desired, observed, plan, materials, say } = context
   const { member, site } = host
@@ -81,7 +82,7 @@ export const requireEtcdAcceptsKeptPair = async (
       `${member.name}: ${etcd} accepts the member's current certificate, checked in ${after.took}`,
     )
   if (after.kind === 'rejected') {
-    // The scratch member also rejects pairs that a real one can use, such as one without 127.0.0.1. The
+    // The temporary etcd also rejects pairs that a real one can use, such as one without 127.0.0.1. The
     // change is to blame only if the same test passes without it.
     const before = await tryPair(site, { certificatePem }, { caPem: files?.ca?.text ?? caPem })
     if (before.kind === 'accepted') {
@@ -90,7 +91,7 @@ export const requireEtcdAcceptsKeptPair = async (
         where: describeHost(site),
         why: after.why,
         state: 'no member was restarted for this change',
-        next: after.why.includes('not yet valid') ? CLOCK_ADVICE : KEPT_ADVICE,
+        next: after.why.includes('not yet valid') ? CLOCK_ADVICE : CURRENT_PAIR_ADVICE,
       })
     }
   }
@@ -99,10 +100,10 @@ export const requireEtcdAcceptsKeptPair = async (
   )
 }
 
-const KEPT_ADVICE =
+const CURRENT_PAIR_ADVICE =
   'if the problem is in the CA, correct ca-cert; otherwise reissue the certificates first: deploy with the current version and ca-cert and another certificate-key'
 
-type Trial =
+type PairTestResult =
   | { readonly kind: 'accepted'; readonly took: string }
   | { readonly kind: 'rejected' | 'untried'; readonly why: string }
 
@@ -113,13 +114,13 @@ type Trial =
 const tryPair = async (
   site: Site,
   pair: Pick<PairToCheck, 'certificatePem' | 'privateKeyPem'>,
-  { release, caPem }: Setup,
-): Promise<Trial> => {
+  { release, caPem }: TlsSetup,
+): Promise<PairTestResult> => {
   const start = performance.now()
-  const judged = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair })
-  if (judged.kind === 'accepted') return { kind: 'accepted', took: formatDuration(performance.now() - start) }
-  if (judged.kind === 'untried') return judged
-  const why = whyKeyPairRejected(judged.said)
+  const result = await tryKeyAndCertificate(site, { etcd: etcdBinary(site.layout, release), caPem, ...pair })
+  if (result.kind === 'accepted') return { kind: 'accepted', took: formatDuration(performance.now() - start) }
+  if (result.kind === 'untried') return result
+  const why = whyKeyPairRejected(result.said)
   return why === ''
     ? { kind: 'untried', why: 'the temporary etcd did not answer' }
     : { kind: 'rejected', why }

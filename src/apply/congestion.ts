@@ -1,7 +1,7 @@
 /**
- * Finds the times at which the write probe cannot see etcd. The probe shares its SSH connections with the
- * upload of a release, so on a slow link its writes wait for seconds before they reach a host. A ping waits
- * in the same queue, but does not depend on etcd.
+ * Detects SSH congestion, during which the write probe cannot measure etcd. The probe shares its SSH
+ * connections with the upload of a release, so on a slow link its writes wait for seconds before they reach a
+ * host. A ping waits in the same queue, but does not depend on etcd.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { HostSession } from '../ssh/port.js'
@@ -32,26 +32,26 @@ export const watchCongestion = async (links: readonly Link[]): Promise<Congestio
   }
   await Promise.all(links.map(ping))
 
-  let open: { readonly link: Link; readonly began: number } | undefined
+  let pending: { readonly link: Link; readonly began: number } | undefined
   let finishedMs = 0
   let isStopped = false
   const totalMs = (): number => {
-    if (!open) return finishedMs
-    const ms = performance.now() - open.began
-    return finishedMs + (ms > fastestOn(open.link) + LATE_BY_MS ? ms : 0)
+    if (!pending) return finishedMs
+    const ms = performance.now() - pending.began
+    return finishedMs + (ms > fastestOn(pending.link) + LATE_BY_MS ? ms : 0)
   }
   const follow = (link: Link): void => {
     if (isStopped) return
     finishedMs = totalMs()
     const own = { link, began: performance.now() }
-    open = own
+    pending = own
     void ping(link).then(() => {
-      if (open === own) follow(link)
+      if (pending === own) follow(link)
     })
   }
   const stop = (): void => {
     finishedMs = totalMs()
-    open = undefined
+    pending = undefined
     isStopped = true
   }
   return { follow, totalMs, stop }

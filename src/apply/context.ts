@@ -1,9 +1,11 @@
+// The context that stage executors receive, and their helpers for working on several hosts at once.
+
 import type { Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
 import type { TargetState } from '../cluster/target.js'
 import type { Engine } from '../engine/engine.js'
-import type { RollResult, RollTask } from '../engine/port.js'
-import type { RollRules } from '../engine/work.js'
+import type { RolloutResult, RolloutTask } from '../engine/driver.js'
+import type { RolloutRules } from '../engine/state.js'
 import { Failure, errorSentence, type StateFacts } from '../failure.js'
 import type { Site } from '../host/site.js'
 import type { Seal } from '../host/snapshot.js'
@@ -36,23 +38,23 @@ export interface ReleaseArchive {
 /** Certificates and archives from the runner. Each is created once, when it is first needed. */
 export interface Materials {
   certificateFor(member: Member): Promise<CertificatePair>
-  /** Returns a pair for a member in another tool's layout. The same request gets the same pair. */
+  /** Returns a key pair for an adopted member. The same request gets the same pair. */
   issue(member: Member, request: NewPair['request']): Promise<CertificatePair>
   /** Returns the archive of a release (X.Y.Z) for a host whose `uname -m` prints `machine`. */
   archiveFor(machine: string, version: string): Promise<ReleaseArchive>
-  /** Makes a certificate and its key, as PEM, for one temporary etcd and its client. */
+  /** Creates a certificate and its key, as PEM, for one temporary etcd and its client. */
   readonly scratchPair: () => Promise<() => string>
 }
 
 export interface MemberAtSite {
   readonly member: Member
-  /** With the layout that this step gives the member, if it gives it one. */
+  /** Has the member's new layout if this step changes the layout. */
   readonly site: Site
 }
 
 /** A member on a host that has been observed. */
 export interface HostContext extends MemberAtSite {
-  /** The member with the address that it has now. The roll of this step may change that. */
+  /** The member at its current address, which this step's rolling restart may change. */
   readonly currentMember: Member
   /** `uname -m`. */
   readonly machine: string
@@ -60,26 +62,26 @@ export interface HostContext extends MemberAtSite {
   readonly unit: () => PlannedUnit
 }
 
-/** The write probe before a rolling restart. The next engine takes it over, unless it was stopped. */
+/** The write probe during the stages that prepare a rolling restart. The next engine takes it over. */
 export interface PreparationProbe {
   /** Does nothing if the probe runs already. */
   start(): Promise<void>
-  /** Reports the probe's figures. Does nothing if it does not run. */
+  /** Stops the probe and reports its measurements. Does nothing if it is not running. */
   stop(): Promise<void>
 }
 
-/** What the stages of every operation get. carry-out.ts says which operation gives more. */
+/** The context of every stage. `Contexts` in apply-stages.ts lists the operations that extend it. */
 export interface StageContext {
   readonly desired: TargetState
   /** The hosts and the cluster as they were when the plan was made. */
   readonly observed: Observed
   /** In the order of `hosts`. */
   readonly hosts: readonly MemberAtSite[]
-  /** The sites with sessions that keep working after a cancel, to finish or revert what was begun. */
+  /** The sites with sessions that keep working after a cancel, to finish or roll back work in progress. */
   readonly cleanupSites: readonly Site[]
   readonly startedAt: Date
   readonly say: (line: string) => void
-  /** Writes a line of routine, which only debug output has. */
+  /** Writes a line that appears only in debug output. */
   readonly debug: (line: string) => void
   /** Adds a notice to the job's annotations. */
   readonly notice: (text: string) => void
@@ -90,7 +92,7 @@ export interface StageContext {
   /** The progress line. */
   readonly live: Pick<Live, 'set' | 'clear'>
   /** Runs work in a log group with this title, which is printed at once if the work `changesHosts`. */
-  readonly part: <T>(title: string, work: () => Promise<T>, changesHosts?: boolean) => Promise<T>
+  readonly group: <T>(title: string, work: () => Promise<T>, changesHosts?: boolean) => Promise<T>
   /** Marks the run as having changed hosts. Called before a stage writes. */
   readonly markChanged: (stage: Stage) => void
   /** Aborted when the run is cancelled. */
@@ -106,19 +108,19 @@ export interface ApplyContext extends StageContext {
   /** A clause for failures that describes the state before this step has changed anything. */
   readonly unchangedState: StateFacts
   readonly materials: Materials
-  /** Runs an engine on the hosts, with the canary and the listeners. Throws RollFailure. */
+  /** Runs an engine on the hosts, with the write probe and the listeners. Throws RolloutFailure. */
   readonly runEngine: RunEngine
   /** Encrypts the runner's copy of a snapshot for the recipients in `snapshot-encrypt-to`. */
-  readonly seal: Seal
+  readonly encrypt: Seal
   /** Runs `before-member` or `after-member` for a member that a restore stops. Throws Failure. */
   readonly restoreHook: (when: 'before' | 'after', member: Member) => Promise<unknown>
   /** Records results for the report. */
-  readonly keep: {
+  readonly record: {
     snapshot(taken: Snapshot): void
-    rolled(result: RollResult): void
-    /** From now on, `currentMember` of these members has their requested addresses. */
+    rollout(result: RolloutResult): void
+    /** From now on, `currentMember` of these members is at its requested address. */
     joining(members: readonly string[]): void
-    putBack(members: readonly string[]): void
+    rolledBack(members: readonly string[]): void
     /** The time in which no member served, in milliseconds. */
     downtime(ms: number): void
   }
@@ -126,23 +128,23 @@ export interface ApplyContext extends StageContext {
 
 /** The context of an operation that ends with the health verdict. */
 export interface VerifyingContext extends ApplyContext {
-  /** Gives the verdict on the whole cluster. Throws Failure if it is not healthy. */
+  /** Checks the health of the whole cluster. Throws Failure if it is not healthy. */
   readonly verify: () => Promise<void>
 }
 
 /** The members that the engine watches, if they are not those of the plan. */
 export interface WatchedMembers {
   /** Members whose health is checked. */
-  readonly asked: readonly Member[]
+  readonly checked: readonly Member[]
   /** Members that are down. The engine does not wait for their answers. */
   readonly gone?: readonly Member[]
 }
 
 export type RunEngine = <T>(
-  task: RollTask,
+  task: RolloutTask,
   engine: Engine<T>,
-  rules?: RollRules,
-  bystanders?: WatchedMembers,
+  rules?: RolloutRules,
+  watched?: WatchedMembers,
 ) => Promise<T>
 
 /**
@@ -186,14 +188,15 @@ export const onAllHosts = async <H>(
 }
 
 /**
- * Waits for all promises, even if one fails. Rethrows a single error. Combines several into one Failure, as
- * failed hosts or, with `where`, as failed steps there. A cancel counts only if nothing else failed.
+ * Waits for all promises, even if one fails. Rethrows a single error. Combines several into one Failure,
+ * which reports them as failed hosts or, with `where`, as failed steps on that host. A cancel is thrown only
+ * if nothing else failed.
  */
 export const awaitAll = async (
-  works: readonly Promise<void>[],
+  promises: readonly Promise<void>[],
   { where, signal }: { readonly where?: string; readonly signal: AbortSignal },
 ): Promise<void> => {
-  const outcomes = await Promise.allSettled(works)
+  const outcomes = await Promise.allSettled(promises)
   const reasons = outcomes.flatMap((outcome) =>
     outcome.status === 'rejected' ? [outcome.reason as unknown] : [],
   )
@@ -216,9 +219,9 @@ export const awaitAll = async (
 }
 
 /** Waits for all promises, even if one fails, then throws the first failure or returns their results. */
-export const awaitAllThenThrowFirst = async <T>(works: readonly Promise<T>[]): Promise<T[]> => {
-  await Promise.allSettled(works)
-  return Promise.all(works)
+export const awaitAllThenThrowFirst = async <T>(promises: readonly Promise<T>[]): Promise<T[]> => {
+  await Promise.allSettled(promises)
+  return Promise.all(promises)
 }
 
 /** Runs work on a host, then logs `what` ("new files staged") with the time that it took. */

@@ -1,9 +1,9 @@
-/** Sees that the units which were stopped or restarted with etcd run again. Asks no host that has none. */
+/** Restarts the systemd units that were stopped along with etcd. Hosts without such units are not queried. */
 import { shell } from '../advised-command.js'
 import { STATE_DIR } from '../cluster/paths.js'
 import { DEPENDENTS_DOWN } from '../engine/end-of-turn.js'
 import type { Engine } from '../engine/engine.js'
-import { thenRunAgain } from '../engine/stop.js'
+import { thenRunAgain } from '../engine/rollout-failure.js'
 import { Failure, listOfProblems } from '../failure.js'
 import { forgetDependents, resumeDependents } from '../host/dependents.js'
 import type { Site } from '../host/site.js'
@@ -14,7 +14,7 @@ import type { ApplyContext, StageContext } from './context.js'
 interface HostWithUnits {
   readonly site: Site
   readonly units: readonly string[]
-  /** The units that an earlier run has started in vain. Only the turn of a healthy member waits for them. */
+  /** Units that an earlier run failed to start. Only the turn of a healthy member waits for them. */
   readonly leftDown: readonly string[]
 }
 
@@ -54,10 +54,10 @@ const startDependentUnits = async (
 
 /**
  * Wraps an engine so that it starts the systemd units that depend on a member's etcd, and waits for them,
- * before it stops the next member. That goes for the units that an earlier run has left down too. Their own
- * member may have its turn, because that may be the change that they need.
+ * before it stops the next member. That includes units that an earlier run left down, but those do not block
+ * their own member's turn, because its change may be what they need.
  */
-export const waitingForDependentUnits =
+export const withDependentUnitChecks =
   <T>(context: ApplyContext, engine: Engine<T>): Engine<T> =>
   (task, policy, driver, ...rest) => {
     const hosts = hostsWithDependentUnits(context)
@@ -96,12 +96,12 @@ export const resumeDependentsAfterStages = async (
   stages: readonly Stage[],
   context: StageContext,
 ): Promise<void> => {
-  const among = (members: readonly string[]) =>
+  const hostsOf = (members: readonly string[]) =>
     hostsWithDependentUnits(context).filter(({ site }) => members.includes(site.member))
-  await Promise.all(among(stoppedForGood(stages)).map(({ site }) => forgetDependents(site)))
-  const hosts = among(startedIn(stages))
+  await Promise.all(hostsOf(stoppedForGood(stages)).map(({ site }) => forgetDependents(site)))
+  const hosts = hostsOf(startedIn(stages))
   if (hosts.length === 0) return
-  await context.part('Check the units that depend on etcd', async () => {
+  await context.group('Check the units that depend on etcd', async () => {
     const down = await Promise.all(
       hosts.map(async (host) =>
         (await startDependentUnits(context, host)).map((what) => ({ where: host.site.member, what })),

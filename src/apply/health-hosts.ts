@@ -1,6 +1,6 @@
 import { isLoopbackAddress } from '../cluster/addresses.js'
 import type { Member } from '../cluster/member.js'
-import type { HealthHosts, HostReading } from '../engine/port.js'
+import type { HealthHosts, HostReading } from '../engine/driver.js'
 import { socketsOf } from '../etcd/settings/in-force.js'
 import { knownSettings } from '../etcd/settings/settings.js'
 import { errorClause } from '../failure.js'
@@ -11,10 +11,10 @@ import { unexpectedGap } from '../health/signal.js'
 import { inspectMemberHost } from '../observe/health/host-signals.js'
 import { rejectIfLate } from '../time/abort.js'
 
-/** Two reads fit into the reserve that the engine keeps before a revert timer fires. */
+/** Two reads fit into the reserve that the engine keeps before a rollback timer fires. */
 const READ_MS = 6000
 
-/** Reads only the signals whose rules can report an error for a member that serves. Never rejects. */
+/** Reads only the signals whose health rules can report an error for a serving member. Never rejects. */
 const readHostForGate = async (site: Site): Promise<HostReading> => {
   try {
     const host = await rejectIfLate(inspectMemberHost(site), READ_MS)

@@ -1,4 +1,4 @@
-/** Prepares the host of a joining member in another tool's layout. Each part may run again. */
+/** Prepares the host of a member that joins an adopted cluster. Every step is idempotent. */
 import { firstStartPaths } from '../cluster/facts/paths.js'
 import { parentOf } from '../cluster/paths.js'
 import { type FirstStart, replaceFlagValues, withEtcdctlPair } from '../etcd/unit/rewrite-start.js'
@@ -11,8 +11,9 @@ import { startDiskCheck } from './disk.js'
 import { installRelease } from './release.js'
 
 /**
- * Prepares a joining host in another tool's layout: directories and, as `setup` says, users, a disk check, a
- * copy of a member's installation or a first-start drop-in. Reloads systemd, starts nothing. Throws Failure.
+ * Prepares a joining host in another tool's layout. Creates the directories and, depending on `setup`, checks
+ * the disk, writes a first-start drop-in, and copies the users and installation of an existing member (the
+ * model). Reloads systemd and starts nothing. Throws Failure.
  */
 export const setUpMember = async (
   context: ApplyContext,
@@ -43,7 +44,7 @@ const installLikeModelMember = async (
     ...copy.files,
   ]
   await putEntries(host.site, [
-    ...programCopyEntries(setup, copy),
+    ...binaryCopyEntries(setup, copy),
     ...files.map((file) => ({ ...file, kind: 'file' as const })),
   ])
 }
@@ -70,7 +71,7 @@ const writeFirstStartFiles = (
  * Copies etcd, etcdctl and etcdutl from this action's release to where another tool has its binaries. Links
  * would not work: that tool would write through them into the stored release.
  */
-const programCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
+const binaryCopyEntries = ({ layout }: MemberSetup, { program }: Copy): readonly EntryToPut[] =>
   ['etcd', 'etcdctl', 'etcdutl'].map((tool) => ({
     kind: 'program',
     path: tool === 'etcd' ? program : `${parentOf(program)}/${tool}`,

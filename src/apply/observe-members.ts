@@ -2,7 +2,7 @@ import type { Member } from '../cluster/member.js'
 import { parseAlarms } from '../cluster/status/alarms.js'
 import type { Answer, StatusEntry, AlarmEntry, MemberListed } from '../cluster/status/answers.js'
 import { compareVersions, formatVersion, parseVersion } from '../cluster/version.js'
-import type { ClusterView, MemberView } from '../engine/port.js'
+import type { ClusterView, MemberView } from '../engine/driver.js'
 import { Failure, retryAfter, listOfProblems } from '../failure.js'
 import type { MemberState } from '../host/roll.js'
 import { withOpenStreams } from '../observe/links.js'
@@ -16,27 +16,27 @@ import {
   readServiceState,
   readStatus,
   SLOW_MS,
-} from './ask-member.js'
+} from './query-member.js'
 
 /**
- * Returns the cluster's state within a time limit, asking all members at once. Peers may vouch for an
- * unreachable member. With `closely`, systemd is asked only about those members and any that do not serve.
- * Throws Failure if no host answers.
+ * Queries all members at once, and returns the cluster's state within a time limit. An unreachable member's
+ * state is inferred from its peers. With `queryHosts`, systemd is queried only for those members and any that
+ * do not serve. Throws Failure if no host responds.
  */
 export const observeOverSsh = async (
   hosts: ObservationTargets,
   closely?: readonly string[],
 ): Promise<ClusterView> => {
   const { members } = hosts
-  const asked = members.map((member) => startAsking(hosts, member))
-  const asking = Promise.all(
+  const pending = members.map((member) => startQueries(hosts, member))
+  const observing = Promise.all(
     members.map((member, index) => {
-      const close = closely?.includes(member.name) ?? true
-      return observeMember(hosts, member, asked[index]!, close)
+      const queriesHost = closely?.includes(member.name) ?? true
+      return observeMember(hosts, member, pending[index]!, queriesHost)
     }),
   )
-  const readiness = asked.map(({ ready }) => ready)
-  const [seen, list] = await Promise.all([asking, readMemberList(hosts, readiness)])
+  const readiness = pending.map(({ ready }) => ready)
+  const [seen, list] = await Promise.all([observing, readMemberList(hosts, readiness)])
   if (seen.every(({ view }) => view.activeState === '' && view.status === undefined)) {
     throw new Failure({
       what: 'no host reports the state of its member',
@@ -57,15 +57,15 @@ export const observeOverSsh = async (
     const { peers } = reports[index]!
     return { ...view, ...(peers && { peers }) }
   })
-  const shown = views.map((view) =>
+  const completed = views.map((view) =>
     hosts.siteOf(view.name) || view.status ? view : inferFromPeers(view, views, list?.members),
   )
-  return { members: shown, listed: list?.members, alarms: reportedAlarms(shown), clusterVersion }
+  return { members: completed, listed: list?.members, alarms: reportedAlarms(completed), clusterVersion }
 }
 
 /**
  * Returns the view of an unreachable member, marked as serving if its peers are connected to it. At least one
- * peer must report its connections, and all that do must name this member.
+ * peer must report its connections, and all that do must list this member.
  */
 const inferFromPeers = (
   view: MemberView,
@@ -99,13 +99,12 @@ const highestVersion = (versions: readonly (string | undefined)[]): string | und
   return last && formatVersion(last)
 }
 
-/** The pending answers of one member. */
 interface PendingAnswers {
   readonly status: Promise<Answer<StatusEntry>>
   readonly ready: Promise<boolean>
 }
 
-const startAsking = (hosts: ObservationTargets, member: Member): PendingAnswers => {
+const startQueries = (hosts: ObservationTargets, member: Member): PendingAnswers => {
   const status = readStatus(hosts, member)
   return { status, ready: checkReady(hosts, member, status) }
 }
@@ -126,15 +125,15 @@ interface MemberObservation {
 const observeMember = async (
   hosts: ObservationTargets,
   member: Member,
-  asked: PendingAnswers,
-  close: boolean,
+  pending: PendingAnswers,
+  queriesHost: boolean,
 ): Promise<MemberObservation> => {
   const began = performance.now()
-  const seen = await observeMemberOnce(hosts, member, asked, close)
+  const seen = await observeMemberOnce(hosts, member, pending, queriesHost)
   const { status, activeState, ready } = seen.view
   const isOutdated = status !== undefined && (activeState === 'activating' || !(ready || status.isLearner))
   return isOutdated && performance.now() - began < SLOW_MS
-    ? observeMemberOnce(hosts, member, startAsking(hosts, member), close)
+    ? observeMemberOnce(hosts, member, startQueries(hosts, member), queriesHost)
     : seen
 }
 
@@ -149,7 +148,7 @@ const SERVING = { ...SERVING_STATE, unconfirmed: false } as const
 
 /**
  * Returns a member's service state. A member that promptly shows that it serves is assumed to be active, with
- * no unconfirmed change. Otherwise systemd is asked.
+ * no unconfirmed change. Otherwise systemd is queried.
  */
 const assumeOrReadServiceState = async (
   hosts: ObservationTargets,
@@ -162,22 +161,22 @@ const assumeOrReadServiceState = async (
 }
 
 /**
- * Combines a member's service state, readiness, status and metrics. With `close` and a session, systemd is
- * asked even if the member serves.
+ * Combines a member's service state, readiness, status and metrics. With `queriesHost` and a session, systemd
+ * is queried even if the member serves.
  */
 const observeMemberOnce = async (
   hosts: ObservationTargets,
   member: Member,
-  asked: PendingAnswers,
-  close: boolean,
+  pending: PendingAnswers,
+  queriesHost: boolean,
 ): Promise<MemberObservation> => {
   const [state, isUp, status, reported] = await Promise.all([
     // Without a session to the host, an observation can only determine whether the member serves.
-    close && hosts.siteOf(member.name)
+    queriesHost && hosts.siteOf(member.name)
       ? readServiceState(hosts, member)
-      : assumeOrReadServiceState(hosts, member, asked),
-    asked.ready,
-    asked.status,
+      : assumeOrReadServiceState(hosts, member, pending),
+    pending.ready,
+    pending.status,
     readMetrics(hosts, member),
   ])
   const service = state.ok ? state.value : undefined

@@ -1,4 +1,4 @@
-/** Takes a host through a reboot: from the request until the run has its connection and its locks back. */
+/** Reboots a host, and waits until the run has its connection and its locks back. */
 import { errorClause, Failure, retryAfter } from '../failure.js'
 import { type RunLock, LockedByOther } from '../host/lock.js'
 import { readBootState, requestReboot } from '../host/restarts.js'
@@ -10,15 +10,15 @@ import { pause, untilAborted } from '../time/abort.js'
 import { formatAge } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
 
-export interface Reboot {
-  /** The boot that is to end. */
+export interface RebootOptions {
+  /** The boot ID from before the reboot. */
   readonly bootId: string
   readonly entry: AuditEntry
   /** The locks that the run holds on this host. */
   readonly locks: readonly RunLock[]
   readonly timeoutMs: number
   readonly signal: AbortSignal
-  /** Gets a clause on what is being waited for. */
+  /** Called with the reason for waiting, as one clause. */
   readonly onWaiting: (reason: string) => void
   /** The pause between two observations, in milliseconds; for tests. */
   readonly everyMs?: number
@@ -27,15 +27,15 @@ export interface Reboot {
 const POLL_INTERVAL_MS = 500
 /** sshd and fail2ban ban an address whose logins fail often, as they do while "System is booting up". */
 const PAUSES_AFTER_REFUSED_LOGIN = 10
-/** A run that the other hosts refuse holds the lock of this one for a few seconds. */
+/** A competing run holds this host's lock for a few seconds, until it fails to lock the other hosts. */
 const RELOCK_MS = 10_000
 
 /**
- * Reboots a host, and waits until it has another boot ID, is locked again, and has got as far as etcd. The
- * locks on the other hosts keep other runs out meanwhile. Throws Failure, at once if the run is cancelled,
- * the host shows another key, or another run has taken it.
+ * Reboots a host, and waits until it has a new boot ID, is locked again, and its boot has reached etcd. The
+ * locks on the other hosts keep other runs out meanwhile. Throws Failure on timeout, and at once if the run
+ * is cancelled, the host key has changed, or another run has locked the host.
  */
-export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> => {
+export const rebootAndWait = async (site: Site, reboot: RebootOptions): Promise<void> => {
   const { bootId, entry, locks, timeoutMs, signal, onWaiting, everyMs = POLL_INTERVAL_MS } = reboot
   for (const lock of locks) lock.expectLoss()
   /** Returns what is still missing, or undefined. */
@@ -52,7 +52,7 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
   }
   const checkOrExplain = (): Promise<string | undefined> =>
     observe().catch(async (error: unknown) => {
-      if (isBeyondWaiting(error)) throw error
+      if (isPermanentFailure(error)) throw error
       if (!isUnreachable(error)) await pause(PAUSES_AFTER_REFUSED_LOGIN * everyMs, signal)
       return errorClause(error)
     })
@@ -77,7 +77,7 @@ export const rebootAndWait = async (site: Site, reboot: Reboot): Promise<void> =
   })
 }
 
-const isBeyondWaiting = (error: unknown): boolean =>
+const isPermanentFailure = (error: unknown): boolean =>
   showsOtherHostKey(error) ||
   isSudoPasswordRejected(error) ||
   (error instanceof Failure && error.facts.kinds?.includes('lock-taken') === true)

@@ -6,8 +6,8 @@ import { membersIn, type Stage } from '../plan/stage.js'
 import type { ApplyContext, StageContext } from './context.js'
 
 /**
- * Records which files the verified and the new members run with, so that later plans can compare contents
- * instead of times. An error does not fail the run: without a record, the times decide.
+ * Records which files the verified and the new members have loaded, so that later plans can compare contents.
+ * An error does not fail the run: without a record, plans compare timestamps.
  */
 export const recordWhatMembersLoaded = async (
   stages: readonly Stage[],

@@ -25,7 +25,7 @@ const MIN_UPLOAD_RATE = 50_000
 
 /**
  * Uploads, checks and unpacks the desired release on a host, unless it is there already, and does not
- * activate it. With `isMissing`, the host is not asked first. Throws Failure.
+ * activate it. `isMissing` skips the check for an installed copy. Throws Failure.
  */
 export const sendRelease = async (
   context: ApplyContext,
@@ -35,8 +35,8 @@ export const sendRelease = async (
   const [{ desired, materials, say, debug, live }, { member, machine, site }] = [context, host]
   const [{ layout }, { release }] = [site, desired]
   const { path, sha256, size, arch } = await materials.archiveFor(machine, release.version)
-  const place = { binDir: layout.binDir, version: release.version, sha256 }
-  if (!isMissing && (await releaseInstalled(site, place)))
+  const location = { binDir: layout.binDir, version: release.version, sha256 }
+  if (!isMissing && (await releaseInstalled(site, location)))
     debug(`${member.name}: etcd ${release.version} is already installed`)
   else {
     const timeoutMs = timeForBytes(size, MIN_UPLOAD_RATE)
@@ -48,7 +48,7 @@ export const sendRelease = async (
     onBytes(0)
     const recordsDigest = layout.adopted !== undefined
     await uploadArchive(site, {
-      ...place,
+      ...location,
       archive: path,
       size,
       arch,

@@ -1,3 +1,5 @@
+// Checks that members serve: after their files were corrected, and after they were started.
+
 import { shell } from '../advised-command.js'
 import { peerAddressOf } from '../cluster/addresses.js'
 import { portOf } from '../cluster/member.js'
@@ -8,7 +10,7 @@ import { servedSerial } from '../ssh/tls.js'
 import { formatDuration } from '../time/format.js'
 import { pollUntil } from '../time/poll.js'
 import { type ApplyContext, awaitAllThenThrowFirst, type HostContext, namesOfHosts } from './context.js'
-import { timeToJoin } from './start-in-turn.js'
+import { timeToJoin } from './start-queue.js'
 
 /**
  * Runs a correction on a host, and throws Failure if the member accepted peer connections before but no
@@ -50,15 +52,15 @@ export const waitUntilActive = async (
 
   const timeoutMs = timeToJoin(context)
   let waiting = hosts
-  const targets = async (host: HostContext) => {
+  const readState = async (host: HostContext) => {
     const state = await serviceState(host.site, { awaitsStart: true })
-    // A member that has become active is told of even if another one still starts, or has failed.
+    // An active member is reported even if another one is still starting, or has failed.
     if (state.activeState === 'active') onActive(host)
     return { host, state }
   }
   const observe = async (): Promise<readonly HostContext[]> => {
     // `onActive` must not be called after this has thrown.
-    const states = await awaitAllThenThrowFirst(waiting.map(targets))
+    const states = await awaitAllThenThrowFirst(waiting.map(readState))
     for (const { host, state } of states) if (hasServiceFailed(state)) throw exitFailure(host, state)
     return (waiting = states.filter(({ state }) => state.activeState !== 'active').map(({ host }) => host))
   }

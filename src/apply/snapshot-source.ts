@@ -1,4 +1,4 @@
-/** The part of a restore's source that writes to hosts. A plan only delivers to a scratch directory. */
+/** Copies the snapshot of a restore to hosts. A plan only copies it to a temporary directory. */
 import type { ChosenSnapshot } from '../cluster/data/snapshots.js'
 import { parentOf } from '../cluster/paths.js'
 import { deliverSnapshot, protectSnapshot, type SnapshotSource } from '../host/stored-snapshots.js'

@@ -1,6 +1,6 @@
 /*
- * Snapshots for `backup` and for the stage before a roll. A snapshot counts only once it is verified, and
- * older ones are deleted last. etcd appends a digest to the file, which is checked separately because
+ * Takes snapshots, for `backup` and before a rolling restart. A snapshot is kept only once it is verified,
+ * and older ones are deleted last. etcd appends a digest to the file, which is checked separately because
  * `snapshot status` ignores it (tried with 3.5.16 to 3.6.14).
  */
 import {
@@ -43,7 +43,7 @@ import {
 import { MARKER_DIR } from '../host/temporary.js'
 import { NEWEST } from '../observe/ask.js'
 
-/** The revisions of a member around the saving of its snapshot, in decimal. */
+/** A member's revisions before and after its snapshot was saved, in decimal. */
 export interface RevisionsAround {
   readonly before: string
   readonly after: string
@@ -52,33 +52,34 @@ export interface RevisionsAround {
 }
 
 /**
- * The verdict on a snapshot's revision. `unsure` means that an older snapshot would look the same, so the
- * data must be compared. `wrong` holds the reason as one clause.
+ * The result of checking a snapshot's revision. `unsure` means that an older snapshot would look the same, so
+ * the data must be compared. `wrong` holds the reason as one clause.
  */
-export type Age = 'right' | 'unsure' | { readonly wrong: string }
+export type Freshness = 'right' | 'unsure' | { readonly wrong: string }
 
 /**
  * The revision of a member without any write. Its snapshots have revision 0 (server/storage/mvcc/kvstore.go,
  * NewStore).
  */
-const UNWRITTEN = 1n
+const INITIAL_REVISION = 1n
 
 /**
- * Returns `right` if a snapshot's newest revision lies between its member's before and after saving, else why
- * it is wrong. A lower one is `right` if nothing was written, and `unsure` if the member has compacted that
- * far: its last change may be a deletion (server/storage/mvcc/index.go, Compact).
+ * Returns `right` if a snapshot's revision lies between the member's revisions before and after the save. A
+ * lower revision is also `right` if nothing was ever written, and `unsure` if the member has compacted that
+ * far, because its last change may be a deletion (server/storage/mvcc/index.go, Compact). Otherwise returns
+ * why the revision is wrong.
  */
-export const judgeSnapshotRevision = async (
+export const checkSnapshotRevision = async (
   revision: string,
   { before, after, compacted }: RevisionsAround,
-): Promise<Age> => {
+): Promise<Freshness> => {
   const [held, minimum] = [BigInt(revision), BigInt(before)]
   if (held > BigInt(after)) {
     return {
       wrong: `the snapshot has revision ${revision}, but its member is only at ${after}`,
     }
   }
-  if (held >= minimum || minimum <= UNWRITTEN) return 'right'
+  if (held >= minimum || minimum <= INITIAL_REVISION) return 'right'
   if (BigInt(await compacted()) >= minimum) return 'unsure'
   return {
     wrong: `the snapshot is too old: it ends at revision ${revision}, but its member was already at ${before}`,
@@ -89,15 +90,15 @@ export interface SnapshotToVerify {
   readonly site: Site
   /** Access to the member that the snapshot came from. */
   readonly access: EtcdctlAccess
-  /** Makes the certificate and key of the scratch member. */
+  /** Makes the certificate and key of the temporary etcd. */
   readonly scratchPair: () => Promise<() => string>
   /** The temporary path of the snapshot. */
   readonly saved: string
   /** The newest revision in the snapshot, in decimal. */
   readonly revision: string
   /** With `unsure`, only the member's current data can show whether the snapshot lacks something. */
-  readonly age: Exclude<Age, object>
-  /** The input `snapshot-verify`. With `digest`, the restore runs only because the age is unsure. */
+  readonly age: Exclude<Freshness, object>
+  /** The input `snapshot-verify`. With `digest`, the test restore runs only if `freshness` is `unsure`. */
   readonly verify: SnapshotPolicy['verify']
   /** Time limit for each step that reads the whole snapshot. */
   readonly stepMs: number
@@ -106,13 +107,13 @@ export interface SnapshotToVerify {
 class TestRestoreFailure extends Failure {}
 
 /** The kind of a failure that shows damage in the member's own database. */
-export const DAMAGED = 'snapshot-damaged'
+export const DAMAGED_KIND = 'snapshot-damaged'
 
-export const DAMAGED_NEXT =
+export const DAMAGED_ADVICE =
   'the database of that member is damaged, and it would not start again either: replace that member if others are intact, and otherwise restore an earlier snapshot'
 
-/** The hash of all keys at one revision, from a member or a scratch member. */
-type Hashed = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
+/** The hash of all keys at one revision, from a member or a temporary etcd. */
+type KeyHash = Pick<HashKvEntry, 'hash' | 'compactRevision' | 'revision'>
 
 /**
  * Restores a snapshot into a temporary etcd on the same host, and compares the hash of its keys with the real
@@ -135,8 +136,8 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
       await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, at)),
       access.endpoint,
     )
-  // The member is asked before the restore, because it keeps compacting. It cannot hash the revision that it
-  // has compacted to (observe/data.ts), but it can always hash its newest one.
+  // The member is queried before the restore, because it keeps compacting. It cannot hash the revision that
+  // it has compacted to (observe/data.ts), but it can always hash its newest one.
   const known = age === 'right' ? await hashAt(revision) : undefined
   const newest = known?.ok && known.value.revision !== revision ? known : await hashAt(NEWEST)
   const isNewest = !known?.ok || (newest.ok && newest.value.revision === revision)
@@ -150,7 +151,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
       return fail(`it could not be tested: ${why}`, step ?? otherwise)
     }
     return isDamagedSnapshotError(why)
-      ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_NEXT }, [DAMAGED])
+      ? fail(`etcd does not start on it: ${why}`, { next: DAMAGED_ADVICE }, [DAMAGED_KIND])
       : fail(`etcd does not start on it: ${why}`, retryAfter('check the disk there (dmesg)'))
   }
   const request = { path: saved, pair: await scratchPair(), stepMs, explain }
@@ -177,7 +178,7 @@ export const requireTestRestoreMatches = async (snapshot: SnapshotToVerify): Pro
  * Returns how the data of a test restore differs from its member's as one clause, or undefined if it is the
  * same. If `at` is "0", each was hashed at its newest revision.
  */
-export const restoreDifference = (member: Hashed, scratch: Hashed, at: string): string | undefined => {
+export const restoreDifference = (member: KeyHash, scratch: KeyHash, at: string): string | undefined => {
   if (at === NEWEST && member.revision !== scratch.revision) {
     return `the restored data ends at revision ${scratch.revision}, but its member is at ${member.revision} and has compacted the revisions in between`
   }
@@ -214,7 +215,7 @@ export const requireSnapshotMatchesMember = async (
     const result = await runEtcdctl(site, endpointHashKv({ ...access, commandTimeoutMs: stepMs }, NEWEST))
     return valueOrThrow(hashKvAnswer(result, access.endpoint)).compactRevision
   }
-  const age = await judgeSnapshotRevision(revision, {
+  const age = await checkSnapshotRevision(revision, {
     before,
     after: valueOrThrow(after).revision,
     compacted,
@@ -244,13 +245,13 @@ export interface SnapshotSource {
   readonly cleanupSite: Site
 
   readonly access: EtcdctlAccess
-  /** Makes the certificate and key of the scratch member. */
+  /** Makes the certificate and key of the temporary etcd. */
   readonly scratchPair: () => Promise<() => string>
   /** The status that the member has just reported. */
   readonly status: Pick<StatusEntry, 'clusterId' | 'dbSize' | 'revision' | 'version'>
 }
 
-/** A snapshot whose digest was checked, and that etcd's own tool has read through. */
+/** A snapshot with a verified digest, which `snapshot status` could read. */
 export interface Snapshot {
   readonly member: string
   /** The path on the member's host. */
@@ -289,7 +290,7 @@ const UNTOUCHED = 'no member was touched'
  * all committed writes, so its snapshot will hold them. The alarm NOSPACE is tolerated, because a snapshot is
  * wanted before anything is deleted.
  */
-const mustBeHealthy = async (site: Site, access: EtcdctlAccess): Promise<void> => {
+const requireHealthySource = async (site: Site, access: EtcdctlAccess): Promise<void> => {
   const answer = healthAnswer(await runEtcdctl(site, endpointHealth(access)), access.endpoint)
   if (answer.ok && (answer.value.healthy || ONLY_NOSPACE.test(answer.value.error))) return
   const why = answer.ok ? [answer.value.error, answer.value.cause].filter(Boolean).join(': ') : answer.reason
@@ -317,13 +318,12 @@ const searchForDamage = (
   requireTestRestoreMatches({ ...snapshot, age: 'right' }).then(
     (proven) => ({ proven }),
     (error: unknown) => {
-      if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED)) throw error
+      if (!(error instanceof TestRestoreFailure) || error.facts.kinds?.includes(DAMAGED_KIND)) throw error
       return { unchecked: `no test restore showed that etcd can read it (${error.facts.why})` }
     },
   )
 
-/** What a run asks of a snapshot. */
-export interface SnapshotOrder
+export interface SnapshotRequest
   extends Pick<SnapshotPolicy, 'dir' | 'verify'>, Pick<SnapshotToKeep, 'deletes'> {
   readonly compared: SourceCompared
   readonly record: Pick<SnapshotToKeep['record'], 'takenBy' | 'keep'>
@@ -335,10 +335,10 @@ export interface SnapshotOrder
  */
 export const takeSnapshot = async (
   { site, cleanupSite, access, scratchPair, status }: SnapshotSource,
-  { dir, verify, deletes, compared, record: asked }: SnapshotOrder,
+  { dir, verify, deletes, compared, record: requestedRecord }: SnapshotRequest,
   now: Date,
 ): Promise<Snapshot> => {
-  await mustBeHealthy(site, access)
+  await requireHealthySource(site, access)
   const saved = await prepareSnapshot(site, dir, spaceForSnapshot(status.dbSize, verify), MARKER_DIR)
 
   const valueOrThrow = <T>(what: string, answer: Answer<T>): T => {
@@ -349,7 +349,7 @@ export const takeSnapshot = async (
       why: withoutQuotedRecord(answer.reason),
       state: UNTOUCHED,
       ...(isDamagedSnapshotError(answer.reason)
-        ? { next: DAMAGED_NEXT, kinds: [DAMAGED] }
+        ? { next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] }
         : (explainStderr(answer.reason)?.step ?? retryAfter('check the disk and the journal there'))),
     })
   }
@@ -366,14 +366,18 @@ export const takeSnapshot = async (
     )
     const { version } = status
     const snapshot = { site, access, scratchPair, saved, revision, verify, stepMs }
-    const judged = await requireSnapshotMatchesMember(snapshot, { before: status.revision, after: later })
+    const restoredRevision = await requireSnapshotMatchesMember(snapshot, {
+      before: status.revision,
+      after: later,
+    })
     const isCompared = compared.kind === 'same'
-    const isRead = judged !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
-    const { proven = judged, unchecked } = isRead ? {} : await searchForDamage(snapshot)
+    const isKnownReadable =
+      restoredRevision !== undefined || isCompared || compareMinors(version, '3.6.0') >= 0
+    const { proven = restoredRevision, unchecked } = isKnownReadable ? {} : await searchForDamage(snapshot)
     const name = snapshotName(status.clusterId, now, revision)
     const record = {
       ...checked,
-      ...asked,
+      ...requestedRecord,
       release: version,
       proven: proven !== undefined,
       compared: isCompared,
@@ -395,7 +399,7 @@ export const takeSnapshot = async (
       ],
     }
   } catch (error) {
-    const gone = await discardSnapshot(cleanupSite, saved, MARKER_DIR)
-    throw gone && error instanceof Failure ? error.withState('no partial file was left behind') : error
+    const isDiscarded = await discardSnapshot(cleanupSite, saved, MARKER_DIR)
+    throw isDiscarded && error instanceof Failure ? error.withState('no partial file was left behind') : error
   }
 }

@@ -1,9 +1,12 @@
+// The engine's `ClusterDriver` for real hosts. `sshDriver`, at the end, maps each call to a host script or to
+// etcdctl.
+
 import { setTimeout as pause } from 'node:timers/promises'
 import { hasPeerUrl, type Member, portOf } from '../cluster/member.js'
 import { spaceForDefragment, inMebibytes } from '../cluster/sizes.js'
 import { type MemberListed, stepOnAuthenticationError } from '../cluster/status/answers.js'
 import { findRaftMismatch } from '../cluster/status/raft-members.js'
-import type { Successor, ClusterDriver, TurnMarkers, WriteGap } from '../engine/port.js'
+import type { Successor, ClusterDriver, TurnMarkers, WriteGap } from '../engine/driver.js'
 import {
   defrag,
   moveLeader,
@@ -39,7 +42,7 @@ import type { KeptLoopback } from '../observe/loopback.js'
 import { askRaftMembers } from '../observe/raft-members.js'
 import { memberQueriesAt } from '../observe/snapshot-source.js'
 import { untilAborted } from '../time/abort.js'
-import type { ObservationTargets } from './ask-member.js'
+import type { ObservationTargets } from './query-member.js'
 import { sshHealthHosts } from './health-hosts.js'
 import { observeOverSsh } from './observe-members.js'
 import { readStatusOn } from './snapshot.js'
@@ -108,7 +111,7 @@ export const moveLeadership = async (
   if (!status.ok || status.value.leader !== to.id) throw failure(moved.reason)
 }
 
-/** A member that answers, and the site from which it is asked. */
+/** A responding member, and the site from which it is queried. */
 export interface MemberAccess {
   readonly site: Site
   readonly member: Member
@@ -123,37 +126,37 @@ export interface MemberAccess {
  * list afterwards, because an answer can be lost, and etcd has several errors for a change that is already
  * made. All throw Failure with etcd's reason.
  */
-export const memberListEditor = (through: MemberAccess) => ({
+export const memberListEditor = (coordinator: MemberAccess) => ({
   /** Adds a member as a learner, and returns its ID. */
   add: async ({ name, peerUrl }: Pick<Member, 'name' | 'peerUrl'>): Promise<string> => {
     const row = (rows: readonly MemberListed[]) => rows.find((listed) => hasPeerUrl(listed, peerUrl))
     const rows = await changeMemberList(
-      through,
-      memberAdd(accessTo(through), name, peerUrl),
+      coordinator,
+      memberAdd(accessTo(coordinator), name, peerUrl),
       (all) => row(all) !== undefined,
     )
     return row(rows)!.id
   },
   promote: async (id: string): Promise<void> => {
-    await changeMemberList(through, memberPromote(accessTo(through), id), (rows) =>
+    await changeMemberList(coordinator, memberPromote(accessTo(coordinator), id), (rows) =>
       rows.some((row) => row.id === id && !row.isLearner),
     )
   },
   readdress: async (id: string, peerUrls: string): Promise<void> => {
-    await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrls), (rows) =>
+    await changeMemberList(coordinator, memberUpdate(accessTo(coordinator), id, peerUrls), (rows) =>
       rows.some((row) => row.id === id && peerUrls.split(',').every((url) => hasPeerUrl(row, url))),
     )
   },
   /** Makes every member write this member's entry to its database again. Nothing else changes. */
   rewrite: async ({ id, peerUrls }: Pick<MemberListed, 'id' | 'peerUrls'>): Promise<void> => {
-    await changeMemberList(through, memberUpdate(accessTo(through), id, peerUrls.join(',')), (rows) =>
+    await changeMemberList(coordinator, memberUpdate(accessTo(coordinator), id, peerUrls.join(',')), (rows) =>
       rows.some((row) => row.id === id),
     )
   },
   remove: async (id: string): Promise<void> => {
     await changeMemberList(
-      through,
-      memberRemove(accessTo(through), id),
+      coordinator,
+      memberRemove(accessTo(coordinator), id),
       (rows) => !rows.some((row) => row.id === id),
     )
   },
@@ -170,30 +173,34 @@ const accessTo = ({ member, requestMs }: MemberAccess) => ({
  * for the change, or the list fails `isDone`. Other errors of the command are ignored.
  */
 const changeMemberList = async (
-  through: MemberAccess,
+  coordinator: MemberAccess,
   command: EtcdctlCommand,
   isDone: (rows: readonly MemberListed[]) => boolean,
 ): Promise<readonly MemberListed[]> => {
   const list = async (): Promise<readonly MemberListed[]> => {
-    const listed = toAnswer(await runEtcdctl(through.site, memberList(accessTo(through))), parseMemberList)
-    if (!listed.ok) throw memberListChangeFailure(through, listed.reason)
+    const listed = toAnswer(
+      await runEtcdctl(coordinator.site, memberList(accessTo(coordinator))),
+      parseMemberList,
+    )
+    if (!listed.ok) throw memberListChangeFailure(coordinator, listed.reason)
     return listed.value.members
   }
-  const changed = toAnswer(await runEtcdctl(through.site, command), () => undefined)
-  if (!changed.ok && NOT_YET.test(changed.reason)) throw memberListChangeFailure(through, changed.reason)
-  // The gateway's list is the member's own. That has the change only if the member has confirmed it.
-  const own = changed.ok ? await through.gateway?.members(GATEWAY_MS) : undefined
+  const changed = toAnswer(await runEtcdctl(coordinator.site, command), () => undefined)
+  if (!changed.ok && TEMPORARY_REJECTION.test(changed.reason))
+    throw memberListChangeFailure(coordinator, changed.reason)
+  // The gateway returns the member's local list, which has the change only if the command succeeded.
+  const own = changed.ok ? await coordinator.gateway?.members(GATEWAY_MS) : undefined
   if (own?.ok && isDone(own.value.members)) return own.value.members
   const rows = await list()
   if (!isDone(rows))
-    throw memberListChangeFailure(through, changed.ok ? 'the member list did not change' : changed.reason)
+    throw memberListChangeFailure(coordinator, changed.ok ? 'the member list did not change' : changed.reason)
   return rows
 }
 
 const GATEWAY_MS = 2000
 
 /** Temporary rejections by etcd. Nothing has changed after one, so the list need not be read. */
-const NOT_YET = /unhealthy cluster|not enough started members|in sync with leader/
+const TEMPORARY_REJECTION = /unhealthy cluster|not enough started members|in sync with leader/
 
 const memberListChangeFailure = ({ member }: MemberAccess, why: string): Failure =>
   new Failure({
@@ -207,7 +214,7 @@ export interface SshDriverOptions {
   readonly members: readonly Member[]
   /** Members that are down and being removed. Hooks run for them, but their health is not checked. */
   readonly gone?: readonly Member[]
-  /** Members with the address that they answer at until their restart, if it is not the desired one. */
+  /** Members whose address changes, at the old address where they respond until their restart. */
   readonly places?: readonly Member[]
   /** The sites, in any order. A member without one cannot be changed, and is observed from other hosts. */
   readonly sites: readonly Site[]
@@ -222,10 +229,10 @@ export interface SshDriverOptions {
   /** Runs the user's hook on the runner, and returns whether there is one. Throws if the hook fails. */
   readonly hook: (when: 'before' | 'after', member: Member) => Promise<boolean>
   readonly turns: TurnMarkers
-  /** Returns the canary's figures, or undefined if no canary runs. */
+  /** Returns the write probe's measurements, or undefined if no write probe runs. */
   readonly writeGap: () => WriteGap | undefined
   /** Logs the member's journal since its last start, and returns the main error in it. */
-  readonly lastWords?: (site: Site) => Promise<ExitReason>
+  readonly readExitReason?: (site: Site) => Promise<ExitReason>
   readonly say: (line: string) => void
 }
 
@@ -245,7 +252,7 @@ export const sshDriver = ({
   hook,
   turns,
   writeGap,
-  lastWords,
+  readExitReason,
   say,
 }: SshDriverOptions): ClusterDriver => {
   const byName = new Map(sites.map((site) => [site.member, site]))
@@ -260,9 +267,9 @@ export const sshDriver = ({
     oldAddresses.delete(name)
     loopbackOf(name)?.renew()
   }
-  const onReverted = (name: string): void => {
-    const place = places.find((member) => member.name === name)
-    if (place) oldAddresses.set(name, place)
+  const onRolledBack = (name: string): void => {
+    const atOldAddress = places.find((member) => member.name === name)
+    if (atOldAddress) oldAddresses.set(name, atOldAddress)
     loopbackOf(name)?.renew()
   }
   const currentMembers = (): readonly Member[] =>
@@ -272,8 +279,8 @@ export const sshDriver = ({
     if (!member) throw new Error(`there is no member ${name}`)
     return member
   }
-  // A member without a session is asked from another host.
-  const through = (name: string) =>
+  // A member without a session is queried from another host.
+  const editorVia = (name: string) =>
     memberListEditor({
       requestMs,
       site: byName.get(name) ?? sites[0]!,
@@ -289,44 +296,44 @@ export const sshDriver = ({
   }
   const queriesOf = (name: string) => memberQueriesAt(memberOf(name), siteOf(name))
   const dataQueries: DataQueries = {
-    statuses: (asked) => Promise.all(asked.map(({ name }) => queriesOf(name).status())),
-    hashes: (asked, revision) =>
-      Promise.all(asked.map(({ name, status }) => queriesOf(name).hash(revision, status))),
+    statuses: (queried) => Promise.all(queried.map(({ name }) => queriesOf(name).status())),
+    hashes: (queried, revision) =>
+      Promise.all(queried.map(({ name, status }) => queriesOf(name).hash(revision, status))),
   }
   return {
     now: () => performance.now(),
     sleep: (ms, wake) => pause(ms, undefined, wake ? { signal: wake } : {}).catch(() => undefined),
     observe: (closely) => observeOverSsh({ ...targets, members: currentMembers() }, closely),
-    hashKv: (revision, pace, asked) => compareHashes(asked, dataQueries, { revision, pace }),
+    hashKv: (revision, pace, queried) => compareHashes(queried, dataQueries, { revision, pace }),
     moveLeader: (from, to) =>
       moveLeadership(byName.get(from) ?? siteOf(to.name), memberOf(from), to, requestMs),
     arm: (name, seconds) => armRevert(siteOf(name), Math.ceil(seconds)),
     swap: (name) => swapStaged(siteOf(name)),
     restart: (name) => restartService(siteOf(name)).finally(() => onRestarted(name)),
     noteRestart: onRestarted,
-    disarm: async (name, done, turn) => {
+    disarm: async (name, journalEntry, turn) => {
       const site = siteOf(name)
-      const line = done === undefined ? '' : auditLine(site, auditEntry(done))
+      const line = journalEntry === undefined ? '' : auditLine(site, auditEntry(journalEntry))
       const outcome = await disarmRevert(site, line, ROOTS, turn)
-      if (outcome === 'reverted') onReverted(name)
+      if (outcome === 'reverted') onRolledBack(name)
       return outcome
     },
-    revert: async (name) => {
-      await revertNow(siteOf(name)).finally(() => onReverted(name))
+    rollBack: async (name) => {
+      await revertNow(siteOf(name)).finally(() => onRolledBack(name))
     },
-    leftChange: (name) => readUnconfirmedChange(siteOf(name)),
+    inspectUnconfirmed: (name) => readUnconfirmedChange(siteOf(name)),
     requireRoomToDefragment: (name) => requireRoomOn(siteOf(name), memberOf(name)),
     defragment: async (name, timeoutMs, wake) => {
       const warning = await defragmentOn(siteOf(name), memberOf(name), { timeoutMs, wake })
       if (warning !== undefined) say(warning)
     },
-    addLearner: (name, by) => through(by).add(memberOf(name)),
-    found: (name) => enableAndStart(siteOf(name)),
-    promote: (_, id, by) => through(by).promote(id),
-    readdress: (id, peerUrl, by) => through(by).readdress(id, peerUrl),
+    addLearner: (name, coordinator) => editorVia(coordinator).add(memberOf(name)),
+    startNewMember: (name) => enableAndStart(siteOf(name)),
+    promote: (_, id, coordinator) => editorVia(coordinator).promote(id),
+    updatePeerUrls: (id, peerUrl, coordinator) => editorVia(coordinator).readdress(id, peerUrl),
     connectedPeers: (name) => countLastingSources(siteOf(name), portOf(memberOf(name).peerUrl)),
-    remove: (id, by) => through(by).remove(id),
-    oldMembers: async (name, version, listed) => {
+    remove: (id, coordinator) => editorVia(coordinator).remove(id),
+    compareMembership: async (name, version, listed) => {
       const seen = await askRaftMembers(siteOf(name), version)
       const found = findRaftMismatch(name, seen, listed)
       return found?.works === 'no' ? found.says : undefined
@@ -334,7 +341,7 @@ export const sshDriver = ({
     hasCrashed: async (name, version) =>
       (await readMemberHistory(siteOf(name), version)).hasCrashedSinceRestart,
     health: sshHealthHosts(sites, memberOf),
-    lastWords: (name) => lastWords?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
+    readExitReason: (name) => readExitReason?.(siteOf(name)) ?? Promise.resolve(NO_EXIT_REASON),
     turns,
     hook: (when, name) => hook(when, memberOf(name)),
     audit: (name, what) => writeAuditEntry(siteOf(name), auditEntry(what)),

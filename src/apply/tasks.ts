@@ -1,7 +1,7 @@
 /** Turns the stages of a plan into tasks for the engine. */
 import { hasPeerUrl, type Member } from '../cluster/member.js'
 import type { Observed } from '../cluster/observed.js'
-import type { RollTask } from '../engine/port.js'
+import type { RolloutTask } from '../engine/driver.js'
 import { readDropIn } from '../etcd/drop-in/text.js'
 import { databaseQuota } from '../etcd/flags/flags.js'
 import { linksMendedBy } from '../plan/checks/links.js'
@@ -20,7 +20,7 @@ import type { ApplyContext } from './context.js'
 
 type TaskInput = Pick<ApplyContext, 'desired' | 'observed' | 'plan'>
 
-/** Checks whether a member has an unconfirmed change, and its last step toward TLS was that of the peers. */
+/** Checks whether a member has an unconfirmed change, and its latest TLS step was for the peer port. */
 const hasUnconfirmedPeerTls = ({ hosts }: Observed, name: string): boolean =>
   hosts.some(
     ({ member, unconfirmed, adopted }) =>
@@ -35,19 +35,19 @@ const versionAfter = ({ desired: { release }, observed, plan }: TaskInput, membe
     ? servedVersion(hostOf(observed, member), observed.cluster)
     : release.version
 
-const listedOutside = (members: readonly Member[], { cluster }: Observed): readonly string[] =>
+const otherListedIds = (members: readonly Member[], { cluster }: Observed): readonly string[] =>
   (cluster?.members ?? [])
     .filter((row) => !members.some(({ name, peerUrl }) => name === row.name || hasPeerUrl(row, peerUrl)))
     .map(({ id }) => id)
 
-/** Builds the engine's task for a rolling restart: all members, with `roll` on those that restart. */
-export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
+/** Builds the engine's task for a rolling restart. It lists all members, and marks those that restart. */
+export const rollingRestartTask = ({ desired, observed, plan }: TaskInput): RolloutTask => {
   const rolling = membersIn(plan.stages, 'roll')
   const { cluster } = observed
   // Without a quorum a member's listed address is uncertain, so the list is corrected in any case.
   const moved =
     cluster === undefined ? stoppedMembersToMove(desired, observed) : findMovedMembers(desired, observed)
-  const addressChange = ({ name }: Member): Pick<RollTask['members'][number], 'moves'> => {
+  const addressChange = ({ name }: Member): Pick<RolloutTask['members'][number], 'moves'> => {
     const move = moved.find(({ member }) => member.name === name)
     if (move === undefined || !rolling.includes(name)) return {}
     const to = peerUrlsAfterMove(move)
@@ -78,7 +78,7 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
     stagesSettings: stagesSettings(plan, observed),
     upgradesFrom,
     // A rollback can begin while lost members are still listed (plan/change/first-rollback.ts).
-    ...(plan.rollout && { leftOut: listedOutside(desired.members, observed) }),
+    ...(plan.rollout && { leftOut: otherListedIds(desired.members, observed) }),
     clusterId: cluster?.clusterId ?? '',
     full: fullDatabases(observed),
     minorUpgrade: plan.upgrade?.minor === true && plan.rollout === undefined,
@@ -86,15 +86,15 @@ export const rollTask = ({ desired, observed, plan }: TaskInput): RollTask => {
 }
 
 /**
- * Builds the engine's task for confirming or reverting the unconfirmed changes of an earlier run. If the plan
- * only brings back members that are stopped or whose certificates are rejected, the task gets the act
+ * Builds the engine's task for confirming or rolling back an earlier run's unconfirmed changes. If the plan
+ * only brings back members that are stopped or whose certificates are rejected, the task is of the kind
  * `renew`: there may be no quorum to read the member list.
  */
-export const leftoversTask = (input: TaskInput): RollTask => {
-  const task = rollTask(input)
+export const unconfirmedChangesTask = (input: TaskInput): RolloutTask => {
+  const task = rollingRestartTask(input)
   return {
     ...task,
-    // `roll` gets a member rolled back. One that is held back must not keep new files for its next start.
+    // A marked member is rolled back. One that is held back must not keep new files for its next start.
     members: task.members.map((member) => ({
       ...member,
       roll: member.roll || isHeldBack(input.plan, member.name),
@@ -113,14 +113,14 @@ export const renewalTask = (
     observed,
   }: Pick<ApplyContext, 'observed'> & { desired: Pick<ApplyContext['desired'], 'members'> },
   renewals: readonly Renewal[],
-): RollTask => ({
+): RolloutTask => ({
   members: members.map((member) => {
     const { name } = member
     const renewal = renewals.find((item) => item.member === name)
     return {
       name,
       votes: isVoter(observed, member),
-      // Any version will do: the process must only stay the same, and a roll may have upgraded it.
+      // Any version will do: the process must only stay the same, and a rollout may have upgraded it.
       version: '',
       roll: renewal !== undefined,
       wasDown: isMemberDown(observed, member),
@@ -130,17 +130,17 @@ export const renewalTask = (
     }
   }),
   act: 'renew',
-  leftOut: listedOutside(members, observed),
+  leftOut: otherListedIds(members, observed),
   clusterId: observed.cluster?.clusterId ?? '',
   full: fullDatabases(observed),
   minorUpgrade: false,
 })
 
-/** Builds the engine's task for a defragmentation: all members, with `roll` on those in `items`. */
+/** Builds the engine's task for a defragmentation. It lists all members, and marks those in `items`. */
 export const defragmentTask = (
   { desired: { members }, observed }: Pick<TaskInput, 'desired' | 'observed'>,
   items: readonly Item[],
-): RollTask => ({
+): RolloutTask => ({
   members: members.map((member) => ({
     name: member.name,
     votes: isVoter(observed, member),
@@ -155,28 +155,30 @@ export const defragmentTask = (
 })
 
 /** Members that join (with their peer URL), leave (with their ID), or have their data moved. */
-export type ChangingMembers = readonly (Pick<RollTask['members'][number], 'joins' | 'leaves'> & {
+export type ChangingMembers = readonly (Pick<RolloutTask['members'][number], 'joins' | 'leaves'> & {
   readonly member: Member
 })[]
 
 /**
  * Builds the engine's task for adding or removing members, or moving their data. `moving` are the members
- * that this is done to, and `staying` are all others.
+ * that change, and `staying` are all others.
  */
 export const memberTask = (
   { desired, observed }: Pick<TaskInput, 'desired' | 'observed'>,
   act: 'join' | 'remove' | 'move',
   { staying, moving }: { readonly staying: readonly Member[]; readonly moving: ChangingMembers },
-): RollTask => {
+): RolloutTask => {
   const { version } = desired.release
-  // Half-way through a change of release, new members get the oldest, and the others keep what they run.
-  const kept = observed.cluster?.statuses?.some((status) => status.version !== version) ? '' : version
+  // During a version change, new members get the oldest version, and the others keep the one that they run.
+  const stayingVersion = observed.cluster?.statuses?.some((status) => status.version !== version)
+    ? ''
+    : version
   return {
     members: [
       ...staying.map((member) => ({
         name: member.name,
         votes: isVoter(observed, member),
-        version: kept,
+        version: stayingVersion,
         roll: false,
         ...outdatedListField(observed, member.name),
       })),
@@ -184,7 +186,7 @@ export const memberTask = (
         name: member.name,
         ...how,
         votes: act !== 'join' && isVoter(observed, member),
-        version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : kept,
+        version: act === 'join' ? versionAtJoin(hostOf(observed, member), version) : stayingVersion,
         roll: true,
         // A joining member starts with empty data, so its member list cannot be outdated.
         ...(act === 'join' ? {} : outdatedListField(observed, member.name)),
@@ -197,17 +199,17 @@ export const memberTask = (
   }
 }
 
-/** The plan has judged the restarts of a changed member up to now, and the engine watches for more. */
+/** The plan has checked a changed member's restarts up to now, and the engine watches for more. */
 const processField = (
   observed: Observed,
   name: string,
-): Pick<RollTask['members'][number], 'processAtPlan'> => {
+): Pick<RolloutTask['members'][number], 'processAtPlan'> => {
   const { mainPid: pid, restarts } = hostOf(observed, { name }).service
   return { processAtPlan: { pid, restarts } }
 }
 
 /** A member whose raft uses an outdated member list must not lead. */
-const outdatedListField = (observed: Observed, name: string): Pick<RollTask['members'][number], 'isOld'> =>
+const outdatedListField = (observed: Observed, name: string): Pick<RolloutTask['members'][number], 'isOld'> =>
   membersWithOutdatedList(observed).some(({ member }) => member === name) ? { isOld: true } : {}
 
 const isVoter = ({ cluster }: ApplyContext['observed'], { peerUrl }: Member): boolean =>

@@ -1,7 +1,7 @@
 import type { Desired } from '../cluster/desired.js'
 import type { Member } from '../cluster/member.js'
 import type { TurnMarker, UnfinishedTurn } from '../cluster/roll/turn.js'
-import type { RollTask, TurnMarkers } from '../engine/port.js'
+import type { RolloutTask, TurnMarkers } from '../engine/driver.js'
 import type { Site } from '../host/site.js'
 import { putTurnMarker, turnMarkerPath } from '../host/turn-marker.js'
 import { type RecordedTurn, recordedTurns, type TurnFacts } from '../plan/state/unfinished-turns.js'
@@ -14,13 +14,13 @@ export interface TurnHosts {
 
 /** The members of one engine's run, including those that are down and being removed. */
 export interface TurnMembers {
-  readonly task: Pick<RollTask, 'members'>
+  readonly task: Pick<RolloutTask, 'members'>
   readonly members: readonly Member[]
 }
 
 /**
- * Returns a function that gives each engine of a step access to the marker files. They share what is known
- * about the files, because the hosts are not observed again in between.
+ * Returns a function that gives each engine of a step access to the marker files of unfinished turns. The
+ * engines share one record of those files, because the hosts are not observed again in between.
  */
 export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
   const unfinished = new Map(recordedTurns(observed).map((turn) => [turn.member, turn]))
@@ -42,7 +42,7 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
     return staying.find(answers) ?? staying[0] ?? leaving
   }
   return ({ task, members }: TurnMembers): TurnMarkers => {
-    const withPlace = (turn: UnfinishedTurn): RecordedTurn => {
+    const withMarkerHost = (turn: UnfinishedTurn): RecordedTurn => {
       const earlier = unfinished.get(turn.member)
       if (earlier?.removal) return { ...turn, host: earlier.host, removal: earlier.removal }
       const id = task.members.find(({ name }) => name === turn.member)?.leaves
@@ -53,9 +53,9 @@ export const sshTurnMarkers = ({ desired, observed, sites }: TurnHosts) => {
     return {
       unfinished,
       save: async (turn) => {
-        const placed = withPlace(turn)
-        await put(placed, placed)
-        unfinished.set(turn.member, placed)
+        const recorded = withMarkerHost(turn)
+        await put(recorded, recorded)
+        unfinished.set(turn.member, recorded)
       },
       noteSaved: (turn) => void unfinished.set(turn.member, { ...turn, host: turn.member }),
       delete: async (member) => {

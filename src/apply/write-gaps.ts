@@ -1,4 +1,4 @@
-import type { WriteGap } from '../engine/port.js'
+import type { WriteGap } from '../engine/driver.js'
 
 /**
  * The pauses between acknowledged writes, in milliseconds of a monotonic clock. A write counts as failed only
@@ -47,7 +47,7 @@ export const withIgnoredTime = (gaps: WriteGaps, ms: number, now: number): Write
 export const withTurnGapReset = (gaps: WriteGaps): WriteGaps => ({ ...gaps, turnMs: 0 })
 
 /**
- * Returns the longest pause between the canary's writes since the work on the current member began, in
+ * Returns the longest pause between the write probe's writes since the work on the current member began, in
  * milliseconds. It includes the pause that is still open.
  */
 export const longestGapInTurn = ({ lastAt, turnMs }: WriteGaps, now: number): number =>
@@ -58,7 +58,7 @@ export interface LongestGap extends WriteGap {
   readonly from: number
 }
 
-/** Returns the figures up to `now`, including the gap that is still open. */
+/** Returns the measurements up to `now`, including the gap that is still open. */
 export const writeGapSoFar = (gaps: WriteGaps, now: number): LongestGap => {
   const { longestMs, longestFrom, failed } = withAcknowledgedWrite(gaps, now)
   return { longestMs, from: longestFrom, failed }

@@ -1,35 +1,37 @@
-// The gate that stops a run if a member has restarted by itself after its turn. The other gates see only the
-// present, in which systemd has long since started such a member again.
+// The gate that stops a run if a member has crashed since its turn. The other gates see only the current
+// state, so they miss a crash after which systemd has already restarted etcd.
 
 import { crashAdvice, ROLL_BACK_SETTINGS, rollBackVersion } from '../cluster/roll/history.js'
 import { RUN_AGAIN } from '../failure.js'
-import { rollFailure, type Stop, wordsForTask } from './stop.js'
+import { rolloutFailure, type StopReason, wordingFor } from './rollout-failure.js'
 import { restartsMembers } from './view.js'
-import type { EngineState } from './work.js'
+import type { EngineState } from './state.js'
 
 interface Turn {
   readonly member: string
-  readonly sick: readonly string[]
+  readonly unhealthy: readonly string[]
 }
 
-/** A member that was started while others were down may need further starts until the quorum is back. */
-export const watchForCrashes = ({ task, crashWatch }: EngineState, { member, sick }: Turn): void => {
-  if (restartsMembers(task) && sick.every((name) => name === member)) crashWatch.watch(member)
+/** Counts the member's crashes from now on, unless others are down: without a quorum, starts may fail. */
+export const watchForCrashes = ({ task, crashWatch }: EngineState, { member, unhealthy }: Turn): void => {
+  if (restartsMembers(task) && unhealthy.every((name) => name === member)) crashWatch.watch(member)
 }
 
 /**
- * Returns why a turn must not go ahead, if another member has crashed since its change. A repair takes down
- * nothing that runs, so it goes ahead unless it may complete a minor upgrade.
+ * Returns the reason to stop before this turn if another member has crashed since its change. A repair stops
+ * no healthy member, so it may continue unless it is part of a minor upgrade.
  */
-export const crashStop = (
-  work: EngineState,
+export const findCrashBlocker = (
+  engine: EngineState,
   turn: Turn,
-): (Pick<Stop, 'what' | 'blames' | 'kinds' | 'next' | 'nextRun'> & { readonly why: string }) | undefined => {
-  const [member] = work.crashWatch.crashed
-  if (member === undefined || (turn.sick.length > 0 && !work.task.minorUpgrade)) return undefined
-  const { upgradesFrom, stagesSettings } = work.task
-  const rollBack = upgradesFrom === undefined ? ROLL_BACK_SETTINGS : rollBackVersion(upgradesFrom)
-  const change = upgradesFrom === undefined ? wordsForTask(work.task).act : 'upgrade'
+):
+  | (Pick<StopReason, 'what' | 'blames' | 'kinds' | 'next' | 'nextRun'> & { readonly why: string })
+  | undefined => {
+  const [member] = engine.crashWatch.crashed
+  if (member === undefined || (turn.unhealthy.length > 0 && !engine.task.minorUpgrade)) return undefined
+  const { upgradesFrom, stagesSettings } = engine.task
+  const rollbackAdvice = upgradesFrom === undefined ? ROLL_BACK_SETTINGS : rollBackVersion(upgradesFrom)
+  const change = upgradesFrom === undefined ? wordingFor(engine.task).noun : 'upgrade'
   return {
     what: `${turn.member} was not touched`,
     why: `etcd on ${member} has crashed since its ${change}`,
@@ -37,12 +39,12 @@ export const crashStop = (
     kinds: ['crashed-since-change'],
     ...(upgradesFrom === undefined && !stagesSettings
       ? { next: `find the cause in the journal of ${member}, then ${RUN_AGAIN}`, nextRun: {} }
-      : { next: crashAdvice(member, rollBack), nextRun: null }),
+      : { next: crashAdvice(member, rollbackAdvice), nextRun: null }),
   }
 }
 
-/** Throws RollFailure if a member has crashed since its own change. */
-export const requireNoCrash = (work: EngineState, turn: Turn): void => {
-  const stop = crashStop(work, turn)
-  if (stop) throw rollFailure(work, stop)
+/** Throws RolloutFailure if a member has crashed since its own change. */
+export const requireNoCrash = (engine: EngineState, turn: Turn): void => {
+  const stop = findCrashBlocker(engine, turn)
+  if (stop) throw rolloutFailure(engine, stop)
 }

@@ -1,4 +1,4 @@
-import type { ClusterDriver, ClusterView, RollTask } from './port.js'
+import type { ClusterDriver, ClusterView, RolloutTask } from './driver.js'
 
 /** A member's process at the latest query of its host. */
 interface KnownProcess {
@@ -16,7 +16,7 @@ export class CrashWatch {
   readonly #replaced = new Set<string>()
   readonly #known = new Map<string, KnownProcess>()
 
-  constructor({ members }: RollTask) {
+  constructor({ members }: RolloutTask) {
     for (const { name, processAtPlan } of members) {
       if (processAtPlan === undefined) continue
       this.#watched.add(name)
@@ -24,7 +24,7 @@ export class CrashWatch {
     }
   }
 
-  /** Counts the crashes of a member from the latest query of its host on. */
+  /** Counts the member's crashes, starting from the latest query of its host. */
   watch(member: string): void {
     this.#watched.add(member)
   }
@@ -46,14 +46,16 @@ export class CrashWatch {
 
   async #query(driver: ClusterDriver, closely: readonly string[] | undefined): Promise<ClusterView> {
     if (closely === undefined) return this.#record(await driver.observe())
-    const withoutStart = [...this.#watched].filter((name) => this.#known.get(name)?.startedAt === undefined)
-    const asked = [...new Set([...closely, ...withoutStart])]
-    const view = this.#record(await driver.observe(asked))
+    const withoutStartTime = [...this.#watched].filter(
+      (name) => this.#known.get(name)?.startedAt === undefined,
+    )
+    const hosts = [...new Set([...closely, ...withoutStartTime])]
+    const view = this.#record(await driver.observe(hosts))
     const restarted = view.members
-      .filter(({ name, status }) => status && this.#watched.has(name) && !asked.includes(name))
+      .filter(({ name, status }) => status && this.#watched.has(name) && !hosts.includes(name))
       .filter(({ name, startedAt }) => startedAt !== this.#known.get(name)?.startedAt)
       .map(({ name }) => name)
-    return restarted.length === 0 ? view : this.#record(await driver.observe([...asked, ...restarted]))
+    return restarted.length === 0 ? view : this.#record(await driver.observe([...hosts, ...restarted]))
   }
 
   #record(view: ClusterView): ClusterView {

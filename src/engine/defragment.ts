@@ -2,15 +2,21 @@ import { inMebibytes, timeForDatabase } from '../cluster/sizes.js'
 import { errorClause, errorSentence } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
 import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
-import { judgeCluster, judgeMember } from './gates.js'
-import { type ClusterView, refusalFacts, type Verdict, type RollResult } from './port.js'
-import { cancelledBefore, causeFacts, rollFailure, type RollFailure, wordsForTask } from './stop.js'
+import { checkCluster, checkMember } from './gates.js'
+import { type ClusterView, refusalFacts, type Verdict, type RolloutResult } from './driver.js'
+import {
+  cancelledBefore,
+  causeFacts,
+  rolloutFailure,
+  type RolloutFailure,
+  wordingFor,
+} from './rollout-failure.js'
 import { soakMember } from './turn-marker.js'
-import { type Act, refuseDowntime, changeMemberWithChecks } from './turns.js'
+import { type MemberChange, refuseDowntime, changeMemberWithChecks } from './turns.js'
 import { findLeader, findMember, voterNames } from './view.js'
 import { waitFor, type WaitResult } from './wait.js'
 import {
-  judgeAllExcept,
+  clusterCheckExcept,
   steadyMemberCheck,
   memberRequirements,
   enterPhase,
@@ -18,67 +24,75 @@ import {
   type EngineState,
   nextMember,
   successResult,
-  type RollRules,
-} from './work.js'
+  type RolloutRules,
+} from './state.js'
 
 /**
- * Defragments one member that does not lead, between two health checks, and notes that in its journal. etcd
- * cannot cancel or revert this, so an unknown outcome throws RollFailure only after a wait for the member.
+ * Defragments one follower between two health checks, and records that in its host's journal. etcd cannot
+ * cancel or undo a defragmentation, so if the outcome is unknown, this waits for the member before it throws.
  */
-export const defragmentMember: Act = async (work, { member }, before) => {
-  const { driver } = work
+export const defragmentMember: MemberChange = async (engine, { member }, before) => {
+  const { driver } = engine
   await driver.requireRoomToDefragment(member).catch((cause: unknown) => {
-    if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-    throw rollFailure(work, { what: `${member} was not defragmented`, ...causeFacts(cause), member, cause })
+    if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
+    throw rolloutFailure(engine, {
+      what: `${member} was not defragmented`,
+      ...causeFacts(cause),
+      member,
+      cause,
+    })
   })
-  const view = await checkBeforeOutage(work, member, before)
+  const view = await checkBeforeOutage(engine, member, before)
   const dbSize = findMember(view, member)?.status?.dbSize ?? 0
-  enterPhase(work, member, 'defragment')
+  enterPhase(engine, member, 'defragment')
   try {
-    await driver.defragment(member, timeForDatabase(dbSize), work.signal)
+    await driver.defragment(member, timeForDatabase(dbSize), engine.signal)
   } catch (cause) {
-    throw await explainInterruption(work, { member, dbSize, cause, view })
+    throw await explainInterruption(engine, { member, dbSize, cause, view })
   }
-  const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(work, member, view)
+  const { verdict, view: after, cancelled } = await waitUntilHealthyAgain(engine, member, view)
   if (!verdict.ok) {
     const what = cancelled
-      ? `${describeAbort(work.signal)} before it was seen to be healthy again`
+      ? `${describeAbort(engine.signal)} before it was seen to be healthy again`
       : `${member} has not been healthy since it was defragmented`
-    throw rollFailure(work, { what, ...refusalFacts(verdict), member, inHand: true, cancelled })
+    throw rolloutFailure(engine, { what, ...refusalFacts(verdict), member, inHand: true, cancelled })
   }
-  const now = databaseSize(after, member) ?? dbSize
-  work.rolled.push(member)
-  work.listener.defragmented?.({ member, before: dbSize, after: now })
+  const sizeAfter = databaseSize(after, member) ?? dbSize
+  engine.changed.push(member)
+  engine.listener.defragmented?.({ member, before: dbSize, after: sizeAfter })
   await driver
-    .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(now)}`)
+    .audit(member, `defragmented, from ${inMebibytes(dbSize)} to ${inMebibytes(sizeAfter)}`)
     .catch((error: unknown) =>
       driver.say(`${member}: could not write the audit line to its journal: ${errorSentence(error)}`),
     )
 }
 
 /**
- * Waits until all members but `except` are healthy, and returns that view. Throws RollFailure if they are not
- * in time, if the member has become the leader again, or if the run is cancelled.
+ * Waits until all members but `except` are healthy, and returns that view. Throws RolloutFailure if they are
+ * not in time, if the member has become the leader again, or if the run is cancelled.
  */
 export const checkBeforeOutage = async (
-  work: EngineState,
+  engine: EngineState,
   member: string,
   before: ClusterView,
   except: readonly string[] = [],
 ): Promise<ClusterView> => {
-  const { driver, policy, task } = work
-  const rest = judgeAllExcept(work, except)
-  const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    const leads = voterNames(task).length > 1 && findLeader(view)?.name === member
-    return leads
+  const { driver, policy, task } = engine
+  const checkOthers = clusterCheckExcept(engine, except)
+  const check = (view: ClusterView, index: string | undefined): Verdict => {
+    const isLeader = voterNames(task).length > 1 && findLeader(view)?.name === member
+    return isLeader
       ? { ok: false, reason: 'it has become the leader again', member, final: true }
-      : rest(view, index)
+      : checkOthers(view, index)
   }
   const wait = { until: driver.now() + policy.timeoutMs, closely: [member] }
-  const { verdict, view, cancelled } = await waitFor(work, judge, wait)
-  if (cancelled) throw cancelledBefore(work, `${member} was touched`)
+  const { verdict, view, cancelled } = await waitFor(engine, check, wait)
+  if (cancelled) throw cancelledBefore(engine, `${member} was touched`)
   if (verdict.ok) return view ?? before
-  throw rollFailure(work, { what: `${member} was not ${wordsForTask(task).done}`, ...refusalFacts(verdict) })
+  throw rolloutFailure(engine, {
+    what: `${member} was not ${wordingFor(task).done}`,
+    ...refusalFacts(verdict),
+  })
 }
 
 /**
@@ -86,15 +100,15 @@ export const checkBeforeOutage = async (
  * restart, and returns the verdict. `busyMs` extends the limit for a defragmentation that may still run.
  */
 const waitUntilHealthyAgain = (
-  work: EngineState,
+  engine: EngineState,
   member: string,
   before: ClusterView,
   busyMs = 0,
 ): Promise<WaitResult> => {
   const seen = findMember(before, member)
   const process = seen && { pid: seen.mainPid, restarts: seen.restarts }
-  const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), process })
-  return soakMember(work, member, { judge, busyMs })
+  const check = steadyMemberCheck(engine, { ...memberRequirements(engine, member), process })
+  return soakMember(engine, member, { check, busyMs })
 }
 
 interface Interruption {
@@ -105,19 +119,21 @@ interface Interruption {
 }
 
 const explainInterruption = async (
-  work: EngineState,
+  engine: EngineState,
   { member, dbSize, cause, view }: Interruption,
-): Promise<RollFailure> => {
-  const cancelled = work.cancelledAt !== undefined
-  endPhase(work, false)
-  const waited = await waitUntilHealthyAgain(work, member, view, timeForDatabase(dbSize))
-  const now = databaseSize(waited.view, member)
+): Promise<RolloutFailure> => {
+  const cancelled = engine.cancelledAt !== undefined
+  endPhase(engine, false)
+  const waited = await waitUntilHealthyAgain(engine, member, view, timeForDatabase(dbSize))
+  const sizeAfter = databaseSize(waited.view, member)
   const size =
-    now === undefined ? '' : `, and its database holds ${inMebibytes(now)} (${inMebibytes(dbSize)} before)`
-  endPhase(work, waited.verdict.ok)
-  return rollFailure(work, {
+    sizeAfter === undefined
+      ? ''
+      : `, and its database holds ${inMebibytes(sizeAfter)} (${inMebibytes(dbSize)} before)`
+  endPhase(engine, waited.verdict.ok)
+  return rolloutFailure(engine, {
     what: cancelled
-      ? `${describeAbort(work.signal)} while it was being defragmented`
+      ? `${describeAbort(engine.signal)} while it was being defragmented`
       : 'its defragmentation may not have finished',
     ...(cancelled ? {} : { why: errorClause(cause) }),
     member,
@@ -148,26 +164,26 @@ const ignoringFullDatabases = (view: ClusterView): ClusterView => ({
   ),
 })
 
-/** The rules of a defragmentation: those of a roll, except that any unhealthy member blocks it. */
-export const DEFRAGMENT_RULES: RollRules = {
-  judgeMember: (view, want) => judgeMember(ignoringFullDatabases(view), want),
-  judgeCluster: (view, want) => judgeCluster(ignoringFullDatabases(view), want),
-  nextMember: (view, task, done, sick) => {
+/** The rules of a rolling restart, except that a full database is ignored and any unhealthy member blocks. */
+export const DEFRAGMENT_RULES: RolloutRules = {
+  checkMember: (view, required) => checkMember(ignoringFullDatabases(view), required),
+  checkCluster: (view, required) => checkCluster(ignoringFullDatabases(view), required),
+  nextMember: (view, task, done, unhealthy) => {
     const next = nextMember(view, task, done, [])
-    return next.kind === 'next' && sick[0] ? { kind: 'blocked', ...sick[0] } : next
+    return next.kind === 'next' && unhealthy[0] ? { kind: 'blocked', ...unhealthy[0] } : next
   },
 }
 
 /**
  * Defragments members one at a time between gates, never while they lead, and the leader last. Needs
- * `DEFRAGMENT_RULES`. Throws RollFailure; a new run continues from there.
+ * `DEFRAGMENT_RULES`. Throws RolloutFailure; a new run continues from there.
  */
-export const defragmentEngine = defineEngine<RollResult>(async (work) => {
-  refuseDowntime(work)
-  await oneByOneWithSameData(work, 'before the first member was defragmented', (turn) =>
-    changeMemberWithChecks(work, turn, defragmentMember),
+export const defragmentEngine = defineEngine<RolloutResult>(async (engine) => {
+  refuseDowntime(engine)
+  await oneByOneWithSameData(engine, 'before the first member was defragmented', (turn) =>
+    changeMemberWithChecks(engine, turn, defragmentMember),
   )
-  await waitForCluster(work, [], 'all members were defragmented, but the cluster is not healthy', false)
-  await requireSameData(work, 'after the last member was defragmented')
-  return successResult(work)
+  await waitForCluster(engine, [], 'all members were defragmented, but the cluster is not healthy', false)
+  await requireSameData(engine, 'after the last member was defragmented')
+  return successResult(engine)
 })

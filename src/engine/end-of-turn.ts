@@ -1,55 +1,55 @@
-// The hooks around a member's change, and the last steps of its turn. A run also takes those steps for the
-// turns that an earlier run left unfinished.
+// The first and last steps of a member's turn: the hooks, and the checks that follow `after-member`. A run
+// also takes the last steps for turns that an earlier run left unfinished.
 
 import { shell } from '../advised-command.js'
 import { canAdvanceTurn } from '../cluster/roll/turn.js'
 import { errorClause, retryAfter } from '../failure.js'
 import { watchForCrashes } from './crash-gate.js'
 import { requireNoEarlierRegression, requireReopenedPort } from './regression-gate.js'
-import { cancelledBefore, causeFacts, rollFailure, wordsForTask } from './stop.js'
+import { cancelledBefore, causeFacts, rolloutFailure, wordingFor } from './rollout-failure.js'
 import { recordSoakPassed, recordTurnBegun, recordTurnEnded, soakMember } from './turn-marker.js'
 import { whyUnhealthy } from './wait.js'
-import { doneMembers, type EngineState, enterPhase, memberRequirements, steadyMemberCheck } from './work.js'
+import { doneMembers, type EngineState, enterPhase, memberRequirements, steadyMemberCheck } from './state.js'
 
-/** Records the turn on the host, and runs `before-member`. Throws RollFailure. */
-export const beginTurn = async (work: EngineState, member: string): Promise<void> => {
-  if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-  enterPhase(work, member, 'before-member')
-  await recordTurnBegun(work, member)
+/** Records the turn on the host, and runs `before-member`. Throws RolloutFailure. */
+export const beginTurn = async (engine: EngineState, member: string): Promise<void> => {
+  if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
+  enterPhase(engine, member, 'before-member')
+  await recordTurnBegun(engine, member)
   try {
-    await callHook(work, 'before', member)
+    await callHook(engine, 'before', member)
   } catch (cause) {
-    if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-    throw rollFailure(work, { what: 'before-member failed', member, ...causeFacts(cause), cause })
+    if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
+    throw rolloutFailure(engine, { what: 'before-member failed', member, ...causeFacts(cause), cause })
   }
 }
 
-/** Runs `after-member`, and checks the member's client port and dependent units. Throws RollFailure. */
-export const finishTurn = async (work: EngineState, member: string): Promise<void> => {
-  enterPhase(work, member, 'after-member')
-  await recordSoakPassed(work, member)
-  await runAfterHook(work, member)
-  await recordTurnEnded(work, member)
-  await requireReopenedPort(work, member)
-  await requireDependents(work, member)
+/** Runs `after-member`, and checks the member's client port and dependent units. Throws RolloutFailure. */
+export const finishTurn = async (engine: EngineState, member: string): Promise<void> => {
+  enterPhase(engine, member, 'after-member')
+  await recordSoakPassed(engine, member)
+  await runAfterHook(engine, member)
+  await recordTurnEnded(engine, member)
+  await requireReopenedPort(engine, member)
+  await requireDependents(engine, member)
 }
 
 /** A hook may change anything, so running one discards the cached observation. */
-const callHook = async (work: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
-  const { cachedView } = work
-  work.cachedView = undefined
-  if (!(await work.driver.hook(when, member))) work.cachedView = cachedView
+const callHook = async (engine: EngineState, when: 'before' | 'after', member: string): Promise<void> => {
+  const { cachedView } = engine
+  engine.cachedView = undefined
+  if (!(await engine.driver.hook(when, member))) engine.cachedView = cachedView
 }
 
-const runAfterHook = async (work: EngineState, member: string): Promise<void> => {
+const runAfterHook = async (engine: EngineState, member: string): Promise<void> => {
   try {
-    await callHook(work, 'after', member)
+    await callHook(engine, 'after', member)
   } catch (cause) {
-    if (work.signal.aborted) throw cancelledBefore(work, 'the next member was touched')
-    const what = work.rolled.includes(member)
-      ? `after-member failed; the member itself was ${wordsForTask(work.task).done}`
+    if (engine.signal.aborted) throw cancelledBefore(engine, 'the next member was touched')
+    const what = engine.changed.includes(member)
+      ? `after-member failed; the member itself was ${wordingFor(engine.task).done}`
       : 'after-member failed, so the turn that an earlier run began is still unfinished'
-    throw rollFailure(work, { what, member, ...causeFacts(cause), cause })
+    throw rolloutFailure(engine, { what, member, ...causeFacts(cause), cause })
   }
 }
 
@@ -64,59 +64,59 @@ export const DEPENDENTS_DOWN = {
  * A unit that was stopped with etcd and does not run again stops the run, because the same would happen on
  * the next host.
  */
-const requireDependents = async (work: EngineState, member: string): Promise<void> => {
-  if (!work.driver.dependentsDown) return
-  enterPhase(work, member, 'other services')
-  const down = await work.driver.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
+const requireDependents = async (engine: EngineState, member: string): Promise<void> => {
+  if (!engine.driver.dependentsDown) return
+  enterPhase(engine, member, 'other services')
+  const down = await engine.driver.dependentsDown(member).catch((cause: unknown) => [errorClause(cause)])
   if (down.length === 0) return
-  throw rollFailure(work, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
+  throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, member, why: down.join(', '), shown: true })
 }
 
 /**
- * Returns the voters whose turn an earlier run left unfinished, and that have no turn in this task. A member
- * that has one repeats its whole turn instead, because the change may be what its `after-member` needs.
+ * Returns the voters whose turn an earlier run left unfinished, and that this task does not change. A member
+ * that it does change repeats its whole turn instead, because its `after-member` may depend on the change.
  */
-export const earlierTurnsToFinish = (work: EngineState): readonly string[] => {
-  const done = doneMembers(work)
-  return work.task.members.flatMap(({ name, votes }) => {
-    const turn = work.driver.turns.unfinished.get(name)
-    return turn && votes && done.includes(name) && canAdvanceTurn(turn, work.policy.hasAfterHook ?? false)
+export const earlierTurnsToFinish = (engine: EngineState): readonly string[] => {
+  const done = doneMembers(engine)
+  return engine.task.members.flatMap(({ name, votes }) => {
+    const turn = engine.driver.turns.unfinished.get(name)
+    return turn && votes && done.includes(name) && canAdvanceTurn(turn, engine.policy.hasAfterHook ?? false)
       ? name
       : []
   })
 }
 
 /**
- * Completes the soak and `after-member` of turns that an earlier run began. `afterEach` takes the steps that
- * only some operations have. Throws RollFailure.
+ * Completes the soak and `after-member` of turns that an earlier run began. `afterEach` runs any steps that
+ * are specific to the operation. Throws RolloutFailure.
  */
 export const finishEarlierTurns = async (
-  work: EngineState,
+  engine: EngineState,
   members: readonly string[],
   afterEach?: (member: string) => Promise<void>,
 ): Promise<void> => {
-  for (const member of members) await requireHealthyBeforeHook(work, member)
-  await requireNoEarlierRegression(work, { unfinished: members })
+  for (const member of members) await requireHealthyBeforeHook(engine, member)
+  await requireNoEarlierRegression(engine, { unfinished: members })
   for (const member of members) {
-    await finishTurn(work, member)
+    await finishTurn(engine, member)
     await afterEach?.(member)
   }
 }
 
-const requireHealthyBeforeHook = async (work: EngineState, member: string): Promise<void> => {
-  const turn = work.driver.turns.unfinished.get(member)
-  work.driver.say(`${member}: finishing the turn that an earlier run began`)
+const requireHealthyBeforeHook = async (engine: EngineState, member: string): Promise<void> => {
+  const turn = engine.driver.turns.unfinished.get(member)
+  engine.driver.say(`${member}: finishing the turn that an earlier run began`)
   if (turn?.act === 'remove') return
-  // The gate before the next member checks the connections. This run may be about to repair one.
-  const judge = steadyMemberCheck(work, { ...memberRequirements(work, member), version: '' }, [member])
-  const soakMs = turn?.needsSoak === false ? 0 : work.policy.soakMs
-  const { verdict, view, cancelled } = await soakMember(work, member, { judge, soakMs })
-  if (verdict.ok) return watchForCrashes(work, { member, sick: [] })
-  if (cancelled) throw cancelledBefore(work, `the turn of ${member} was finished`)
-  throw rollFailure(work, {
+  // Peer connections are left to the next gate, because this run may be about to repair one.
+  const check = steadyMemberCheck(engine, { ...memberRequirements(engine, member), version: '' }, [member])
+  const soakMs = turn?.needsSoak === false ? 0 : engine.policy.soakMs
+  const { verdict, view, cancelled } = await soakMember(engine, member, { check, soakMs })
+  if (verdict.ok) return watchForCrashes(engine, { member, unhealthy: [] })
+  if (cancelled) throw cancelledBefore(engine, `the turn of ${member} was finished`)
+  throw rolloutFailure(engine, {
     what: `${member} is not healthy, so the turn that an earlier run began cannot be finished`,
     member,
-    why: await whyUnhealthy(work, member, verdict.reason, view),
+    why: await whyUnhealthy(engine, member, verdict.reason, view),
     shown: true,
   })
 }

@@ -1,3 +1,5 @@
+// The health checks that gate a rollout: pure functions from a view of the cluster to a verdict.
+
 import { hasPeerUrl, quorumOf } from '../cluster/member.js'
 import { clusterNamed } from '../cluster/observed.js'
 import { type MemberCondition, CLUSTER_CONDITIONS, type ClusterCondition } from '../cluster/roll/phase.js'
@@ -9,10 +11,10 @@ import {
   PASSED,
   type Verdict,
   type MemberView,
-  type RollTask,
+  type RolloutTask,
   notYet,
   type Refusal,
-} from './port.js'
+} from './driver.js'
 import { findMember, voterNames, isOutsideCluster } from './view.js'
 
 /** The requirements for one member. Undefined fields are not checked. */
@@ -24,8 +26,8 @@ export interface MemberRequirements {
   readonly memberId: string | undefined
   /** The version, X.Y.Z; empty accepts any. */
   readonly version?: string | undefined
-  /** The PID from before the restart, which must be gone. */
-  readonly notPid?: number | undefined
+  /** The PID from before the restart. The member must no longer have it. */
+  readonly oldPid?: number | undefined
   /** The process that was first seen healthy, which must still run. */
   readonly process?: { readonly pid: number; readonly restarts: number } | undefined
   /** The leader's raft index at an earlier observation, which the member must have applied. */
@@ -33,67 +35,67 @@ export interface MemberRequirements {
 }
 
 /**
- * Returns the first health check that a member fails, or a pass. With `vouchedFor`, only the service and the
- * process are checked. Otherwise an active service is not sufficient: etcd also sends READY=1 when it stops
- * before it has joined (server/etcdmain/etcd.go).
+ * Returns a refusal for the first condition that the member fails, or a pass. For a member that is only
+ * `vouchedFor`, checks just the service and the process. For any other, an active service is not sufficient:
+ * etcd also sends READY=1 when it stops before it has joined (server/etcdmain/etcd.go).
  */
-export const judgeMember = (view: ClusterView, want: MemberRequirements): Verdict => {
+export const checkMember = (view: ClusterView, required: MemberRequirements): Verdict => {
   const refusal = (condition: MemberCondition, reason: string, final: boolean): Verdict => {
-    return { ok: false, reason, member: want.name, final, condition }
+    return { ok: false, reason, member: required.name, final, condition }
   }
   const waiting = (condition: MemberCondition, reason: string): Verdict => refusal(condition, reason, false)
   const finalRefusal = (condition: MemberCondition, reason: string): Verdict =>
     refusal(condition, reason, true)
-  const member = findMember(view, want.name)
+  const member = findMember(view, required.name)
   if (!member || member.activeState === '')
     return waiting('host answers', member?.reason || 'its host does not answer')
   const { activeState, subState, mainPid, restarts, status } = member
-  const old = want.notPid !== undefined && want.notPid !== 0 && mainPid === want.notPid
-  if (old) return waiting('restarted', 'its service has not been restarted yet')
+  const isOldProcess = required.oldPid !== undefined && required.oldPid !== 0 && mainPid === required.oldPid
+  if (isOldProcess) return waiting('restarted', 'its service has not been restarted yet')
   if (activeState === 'failed')
     return finalRefusal('service runs', `systemd reports ${activeState}/${subState}`)
   if (subState.startsWith('auto-restart'))
     return finalRefusal('service runs', `etcd exited; systemd reports ${activeState}/${subState}`)
-  if (want.process && (mainPid !== want.process.pid || restarts !== want.process.restarts)) {
+  if (required.process && (mainPid !== required.process.pid || restarts !== required.process.restarts)) {
     return finalRefusal('same process', 'etcd has restarted since it was first seen healthy')
   }
   if (activeState !== 'active') return waiting('service runs', `systemd reports ${activeState}/${subState}`)
   if (member.vouchedFor) return PASSED
   if (!status) return waiting('answers', member.reason || 'etcd does not answer')
-  if (want.clusterId !== '' && status.clusterId !== want.clusterId) {
+  if (required.clusterId !== '' && status.clusterId !== required.clusterId) {
     return finalRefusal(
       'same cluster and id',
-      `it is in ${clusterNamed(status.clusterId)}, expected ${clusterNamed(want.clusterId)}`,
+      `it is in ${clusterNamed(status.clusterId)}, expected ${clusterNamed(required.clusterId)}`,
     )
   }
-  if (want.memberId !== undefined && status.memberId !== want.memberId) {
+  if (required.memberId !== undefined && status.memberId !== required.memberId) {
     return finalRefusal(
       'same cluster and id',
-      `its member id is ${status.memberId}, it was ${want.memberId} before`,
+      `its member id is ${status.memberId}, it was ${required.memberId} before`,
     )
   }
   // Waiting helps: a member reports itself as a learner until it has applied its promotion. A voter never
   // becomes a learner again.
   if (status.isLearner) return waiting('voter', 'it is a learner, not a voter')
-  if (want.version !== undefined && want.version !== '' && status.version !== want.version) {
-    return finalRefusal('version', `it serves version ${status.version}, expected ${want.version}`)
+  if (required.version !== undefined && required.version !== '' && status.version !== required.version) {
+    return finalRefusal('version', `it serves version ${status.version}, expected ${required.version}`)
   }
   const alarm = view.alarms?.find(({ memberId }) => memberId === status.memberId)
   if (alarm) return finalRefusal('no alarm', `it raised the alarm ${alarm.alarm}`)
   if (status.leader === '') return waiting('sees a leader', 'it sees no leader')
   if (!member.ready) return waiting('ready', 'it is not ready: it serves no linearizable reads')
-  if (want.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(want.index)) {
+  if (required.index !== undefined && BigInt(status.raftAppliedIndex) < BigInt(required.index)) {
     return waiting(
       'caught up',
-      `it has applied ${status.raftAppliedIndex} of the ${want.index} entries of the leader`,
+      `it has applied ${status.raftAppliedIndex} of the ${required.index} entries of the leader`,
     )
   }
   return PASSED
 }
 
 export interface LinkRequirements {
-  readonly members: RollTask['members']
-  /** Member IDs by name, from before the roll. */
+  readonly members: RolloutTask['members']
+  /** Member IDs by name, from before the rollout. */
   readonly ids: ReadonlyMap<string, string>
   /** Members that must reach all others by now: up to date, finished, or just restarted. */
   readonly done: readonly string[]
@@ -104,16 +106,19 @@ export interface LinkRequirements {
 }
 
 /**
- * Checks that the responding members outside `except` are connected in both directions, unless a coming
- * restart repairs that. With `of`, only that member's links count. `etcd_network_active_peers` is 0 for a
- * peer that a member cannot dial, even while that peer reaches it. Members without metrics pass.
+ * Checks that the responding members outside `except` are connected in both directions, unless a pending
+ * restart will repair the connection. With `of`, only that member's links count. `etcd_network_active_peers`
+ * is 0 for a peer that a member cannot dial, even while that peer reaches it. Members without metrics pass.
  */
-export const judgeLinks = (view: ClusterView, want: LinkRequirements): Verdict => {
-  const up = view.members.filter(({ name, status }) => status !== undefined && !want.except.includes(name))
+export const checkLinks = (view: ClusterView, required: LinkRequirements): Verdict => {
+  const up = view.members.filter(
+    ({ name, status }) => status !== undefined && !required.except.includes(name),
+  )
   for (const from of up) {
     for (const to of up) {
-      if (from === to || (want.of !== undefined && want.of !== from.name && want.of !== to.name)) continue
-      if (isLinked(from, to, want) || isMissingLinkExcused(from, to, up, want)) continue
+      if (from === to || (required.of !== undefined && required.of !== from.name && required.of !== to.name))
+        continue
+      if (isLinked(from, to, required) || isMissingLinkExcused(from, to, up, required)) continue
       return {
         ok: false,
         reason:
@@ -142,11 +147,11 @@ const isMissingLinkExcused = (
   from: MemberView,
   to: MemberView,
   up: readonly MemberView[],
-  want: LinkRequirements,
+  required: LinkRequirements,
 ): boolean => {
-  const [own, other] = [pendingLinkRepair(from, want), pendingLinkRepair(to, want)]
-  if (own !== undefined && other !== undefined && someoneReachesQuorum(up, want)) return true
-  return (own !== undefined || other === 'all') && isLinked(to, from, want)
+  const [fromRepair, toRepair] = [pendingLinkRepair(from, required), pendingLinkRepair(to, required)]
+  if (fromRepair !== undefined && toRepair !== undefined && someoneReachesQuorum(up, required)) return true
+  return (fromRepair !== undefined || toRepair === 'all') && isLinked(to, from, required)
 }
 
 /**
@@ -154,31 +159,31 @@ const isMissingLinkExcused = (
  * none, or if the member is in `done`.
  */
 const pendingLinkRepair = (
-  { name: of }: MemberView,
+  { name: member }: MemberView,
   { members, done }: LinkRequirements,
 ): LinksFixedByRestart | undefined =>
-  done.includes(of) ? undefined : linksRepairedBy(members.find(({ name }) => name === of))
+  done.includes(member) ? undefined : linksRepairedBy(members.find(({ name }) => name === member))
 
 /** As in the plan, a member that was down is expected to come back with its outgoing connections. */
 export const linksRepairedBy = (
-  member: RollTask['members'][number] | undefined,
+  member: RolloutTask['members'][number] | undefined,
 ): LinksFixedByRestart | undefined => member?.mendsLinks ?? (member?.wasDown ? 'own' : undefined)
 
-const someoneReachesQuorum = (up: readonly MemberView[], want: LinkRequirements): boolean => {
-  const voters = voterNames(want)
+const someoneReachesQuorum = (up: readonly MemberView[], required: LinkRequirements): boolean => {
+  const voters = voterNames(required)
   return up.some((one) => {
     const reached = up.filter(
       (other) =>
         voters.includes(other.name) &&
-        (other === one || isLinked(one, other, want) || isLinked(other, one, want)),
+        (other === one || isLinked(one, other, required) || isLinked(other, one, required)),
     )
     return reached.length >= quorumOf(voters.length)
   })
 }
 
 export interface ClusterRequirements {
-  readonly task: RollTask
-  /** Member ids by name, as before the roll. */
+  readonly task: RolloutTask
+  /** Member ids by name, as before the rollout. */
   readonly ids: ReadonlyMap<string, string>
   /** Members that are up to date, and so must serve their target version. */
   readonly done: readonly string[]
@@ -190,14 +195,15 @@ export interface ClusterRequirements {
 
 /**
  * Checks the cluster's health and returns the first refusal: unchanged member list, healthy members, one
- * leader, no alarm, free quota, no revert timer, peer connections, cluster version. To allow a repair, passes
- * unchecked if no member returned the member list and the voters outside `except` are no quorum.
+ * leader, no alarm, free quota, no rollback timer, peer connections, cluster version. If no member returned
+ * the member list and the voters outside `except` are too few for a quorum, passes so that a repair can
+ * proceed.
  */
-export const judgeCluster = (view: ClusterView, asked: ClusterRequirements): Verdict => {
-  const want = forCurrentMembers(asked)
-  if (isQuorumLost(view, want)) return PASSED
+export const checkCluster = (view: ClusterView, requirements: ClusterRequirements): Verdict => {
+  const required = forCurrentMembers(requirements)
+  if (isQuorumLost(view, required)) return PASSED
   for (const condition of CLUSTER_CONDITIONS) {
-    const verdict = JUDGES[condition](view, want)
+    const verdict = CLUSTER_CHECKS[condition](view, required)
     if (!verdict.ok) return { ...verdict, condition }
   }
   return PASSED
@@ -205,25 +211,25 @@ export const judgeCluster = (view: ClusterView, asked: ClusterRequirements): Ver
 
 interface CurrentRequirements extends ClusterRequirements {
   /** Members that join or leave. The member list may or may not have them. */
-  readonly changing: RollTask['members']
+  readonly changing: RolloutTask['members']
 }
 
-const forCurrentMembers = ({ task, except, ...want }: ClusterRequirements): CurrentRequirements => {
-  const away = task.members.filter((member) => isOutsideCluster(member, want.done))
-  const members = task.members.filter((member) => !away.includes(member))
+const forCurrentMembers = ({ task, except, ...required }: ClusterRequirements): CurrentRequirements => {
+  const outside = task.members.filter((member) => isOutsideCluster(member, required.done))
+  const members = task.members.filter((member) => !outside.includes(member))
   const changing = task.members.filter(({ joins, leaves }) => joins !== undefined || leaves !== undefined)
   return {
-    ...want,
+    ...required,
     changing,
     task: { ...task, members },
-    except: [...except, ...away.map(({ name }) => name)],
+    except: [...except, ...outside.map(({ name }) => name)],
   }
 }
 
 const isQuorumLost = ({ listed }: ClusterView, { task, except }: ClusterRequirements): boolean => {
   const voters = voterNames(task)
-  const left = voters.filter((name) => !except.includes(name))
-  return listed === undefined && left.length < quorumOf(voters.length)
+  const remaining = voters.filter((name) => !except.includes(name))
+  return listed === undefined && remaining.length < quorumOf(voters.length)
 }
 
 const finalRefusal = (reason: string, member?: string): Refusal => ({
@@ -237,7 +243,7 @@ const finalRefusal = (reason: string, member?: string): Refusal => ({
  * Checks that the member list has exactly the expected members, all of them started voters. Members that are
  * joining or leaving may be listed or not.
  */
-const judgeMemberList = (
+const checkMemberList = (
   { listed }: ClusterView,
   { ids, task, changing, except }: CurrentRequirements,
 ): Verdict => {
@@ -251,7 +257,7 @@ const judgeMemberList = (
   for (const row of listed) {
     const { name, id, isLearner, peerUrls, clientUrls } = row
     if (changing.some(({ leaves, joins = '' }) => leaves === id || hasPeerUrl({ peerUrls }, joins))) continue
-    if (task.leftOut?.includes(id) === true || except.some((of) => isUnnamed(of, row))) continue
+    if (task.leftOut?.includes(id) === true || except.some((excepted) => isUnnamed(excepted, row))) continue
     if (name === '')
       return finalRefusal(`the member ${id} at ${peerUrls.join(', ')} was added but has never started`)
     if (isLearner) return finalRefusal(`member ${name} is a learner, not a voter`)
@@ -274,21 +280,21 @@ const judgeMemberList = (
   return missing ? finalRefusal('it is no longer in the member list', missing.name) : PASSED
 }
 
-const judgeEachMember = (
+const checkEachMember = (
   view: ClusterView,
   { task, ids, done, except, index }: ClusterRequirements,
 ): Verdict => {
   for (const { name, version } of task.members) {
     if (except.includes(name)) continue
-    const asked = done.includes(name) ? version : undefined
-    const want = { name, clusterId: task.clusterId, memberId: ids.get(name), version: asked, index }
-    const verdict = judgeMember(view, want)
+    const target = done.includes(name) ? version : undefined
+    const required = { name, clusterId: task.clusterId, memberId: ids.get(name), version: target, index }
+    const verdict = checkMember(view, required)
     if (!verdict.ok) return verdict
   }
   return PASSED
 }
 
-const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
+const checkLeader = ({ members, listed }: ClusterView): Verdict => {
   const answered = members.flatMap(({ status }) => (status ? [status] : []))
   const leaders = new Set(answered.map(({ leader }) => leader).filter((leader) => leader !== ''))
   const [leader] = leaders
@@ -299,17 +305,17 @@ const judgeLeader = ({ members, listed }: ClusterView): Verdict => {
     : notYet(`the leader ${leader} is not in the member list`)
 }
 
-const judgeAlarms = ({ alarms, members }: ClusterView): Verdict => {
+const checkAlarms = ({ alarms, members }: ClusterView): Verdict => {
   if (!alarms) return notYet('no healthy member returned the alarms')
   const alarm = alarms[0]
   if (!alarm) return PASSED
-  const raiser = members.find(({ status }) => status?.memberId === alarm.memberId)
-  return finalRefusal(`the alarm ${alarm.alarm} is raised`, raiser?.name)
+  const alarmed = members.find(({ status }) => status?.memberId === alarm.memberId)
+  return finalRefusal(`the alarm ${alarm.alarm} is raised`, alarmed?.name)
 }
 
-const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
+const checkQuota = ({ members }: ClusterView, { task }: ClusterRequirements): Verdict => {
   for (const { name, status } of members) {
-    // The requested quota takes precedence: the roll may be raising one that is nearly reached.
+    // The requested quota takes precedence: the rollout may be raising one that is nearly reached.
     const quota = task.members.find((member) => member.name === name)?.quotaBytes ?? status?.dbSizeQuota
     if (status && quota !== undefined && quota > 0 && isNearQuota(status.dbSize, quota)) {
       return finalRefusal(
@@ -321,7 +327,7 @@ const judgeRoomInDatabase = ({ members }: ClusterView, { task }: ClusterRequirem
   return PASSED
 }
 
-const judgeTimers = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
+const checkNoRollbackTimer = ({ members }: ClusterView, { except }: ClusterRequirements): Verdict => {
   const armed = members.find((member) => member.armed && !except.includes(member.name))
   return armed
     ? finalRefusal('its host is about to roll it back automatically: the timer is armed', armed.name)
@@ -333,46 +339,48 @@ const judgeTimers = ({ members }: ClusterView, { except }: ClusterRequirements):
  * change, or if that version is unknown. The leader raises it within seconds (etcd
  * server/etcdserver/version/monitor.go).
  */
-const judgeClusterVersion = (view: ClusterView, { task, done }: ClusterRequirements): Verdict => {
-  const asked = task.members.map(({ version }) => minorOf(version))
-  const settled =
-    task.members.every(({ name }) => done.includes(name)) && new Set(asked).size === 1 && asked[0] !== ''
-  if (!settled || view.clusterVersion === undefined || minorOf(view.clusterVersion) === asked[0])
+const checkClusterVersion = (view: ClusterView, { task, done }: ClusterRequirements): Verdict => {
+  const minors = task.members.map(({ version }) => minorOf(version))
+  const allUpgraded =
+    task.members.every(({ name }) => done.includes(name)) && new Set(minors).size === 1 && minors[0] !== ''
+  if (!allUpgraded || view.clusterVersion === undefined || minorOf(view.clusterVersion) === minors[0])
     return PASSED
-  return notYet(`all members serve ${asked[0]}, but the cluster version is still ${view.clusterVersion}`)
+  return notYet(`all members serve ${minors[0]}, but the cluster version is still ${view.clusterVersion}`)
 }
 
 /**
- * Returns why no member may be restarted with the release `target` now, if that is of an older minor than
- * some run. Their data must have its format, and keep it: the cluster version rises within seconds unless a
- * downgrade is enabled or some member holds it down. The flag alone says nothing, because a leader on 3.5
- * ends a downgrade while others still run 3.6 (server/etcdserver/cluster_util.go, isMatchedVersions).
+ * Returns why no member may be restarted with `target` now, if that is a downgrade to an older minor version.
+ * The data of the newer members must be in the older format and stay in it, but the cluster version rises
+ * within seconds unless a downgrade is enabled or a member runs the older version. The downgrade flag alone
+ * is not reliable, because a leader on 3.5 ends a downgrade while others still run 3.6
+ * (server/etcdserver/cluster_util.go, isMatchedVersions).
  */
-export const whyCannotGoBack = ({ members, listed }: ClusterView, target: string): string | undefined => {
-  const ahead = members.flatMap(({ name, status }) =>
+export const whyCannotDowngrade = ({ members, listed }: ClusterView, target: string): string | undefined => {
+  const newer = members.flatMap(({ name, status }) =>
     target !== '' && status?.storageVersion && compareMinors(status.version, target) > 0
       ? [{ name, ...status }]
       : [],
   )
-  const unready = ahead.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
+  const unready = newer.find(({ storageVersion }) => compareMinors(storageVersion, target) > 0)
   if (unready) return `the data of ${unready.name} has the format of ${minorOf(unready.storageVersion)}`
-  return ahead.length === (listed ?? members).length &&
-    ahead.every(({ downgradeTo }) => downgradeTo === undefined)
+  return newer.length === (listed ?? members).length &&
+    newer.every(({ downgradeTo }) => downgradeTo === undefined)
     ? 'no downgrade is enabled any more, so the cluster version is about to rise'
     : undefined
 }
 
-const judgeAllLinks = (view: ClusterView, { task, ids, done, except }: ClusterRequirements): Verdict =>
-  judgeLinks(view, { members: task.members, ids, done, except })
+const checkAllLinks = (view: ClusterView, { task, ids, done, except }: ClusterRequirements): Verdict =>
+  checkLinks(view, { members: task.members, ids, done, except })
 
-const JUDGES: Readonly<Record<ClusterCondition, (view: ClusterView, want: CurrentRequirements) => Verdict>> =
-  {
-    'member list': judgeMemberList,
-    'members healthy': judgeEachMember,
-    'one leader': judgeLeader,
-    'no alarms': judgeAlarms,
-    'room in the database': judgeRoomInDatabase,
-    'no timer armed': judgeTimers,
-    'links up': judgeAllLinks,
-    'cluster version': judgeClusterVersion,
-  }
+const CLUSTER_CHECKS: Readonly<
+  Record<ClusterCondition, (view: ClusterView, required: CurrentRequirements) => Verdict>
+> = {
+  'member list': checkMemberList,
+  'members healthy': checkEachMember,
+  'one leader': checkLeader,
+  'no alarms': checkAlarms,
+  'room in the database': checkQuota,
+  'no timer armed': checkNoRollbackTimer,
+  'links up': checkAllLinks,
+  'cluster version': checkClusterVersion,
+}

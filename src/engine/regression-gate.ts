@@ -6,10 +6,10 @@ import { shell } from '../advised-command.js'
 import { groupBy } from '../cluster/group-by.js'
 import { errorClause } from '../failure.js'
 import { causeWithEvidence, type HealthFinding } from '../health/finding.js'
-import { type ClusterView, type HostReading, notYet, PASSED } from './port.js'
-import { baselineOf, compareWithBaseline, type HealthComparison, uncheckedInSample } from './regressions.js'
-import { type PendingChange, RESERVE_MS, revertAndExplain } from './revert.js'
-import { cancelledBefore, rollFailure, thenRunAgain, wordsForTask } from './stop.js'
+import { type ClusterView, type HostReading, notYet, PASSED } from './driver.js'
+import { createBaseline, compareWithBaseline, type HealthComparison, uncheckedRules } from './regressions.js'
+import { type PendingChange, RESERVE_MS, rollBackAndExplain } from './rollback.js'
+import { cancelledBefore, rolloutFailure, thenRunAgain, wordingFor } from './rollout-failure.js'
 import { restartsMembers } from './view.js'
 import {
   callKeepingCachedView,
@@ -18,7 +18,7 @@ import {
   type HealthWatch,
   observe,
   recordVerdict,
-} from './work.js'
+} from './state.js'
 
 /** Longer than the engine's poll interval, because each attempt starts processes on the host. */
 const RETRY_MS = 500
@@ -30,127 +30,130 @@ const hasRegressionGate = ({ driver, task }: EngineState): boolean =>
 
 /** Reads a member's host before its restart. Returns undefined if the task restarts nothing. */
 export const sampleHostBeforeRestart = async (
-  work: EngineState,
+  engine: EngineState,
   member: string,
 ): Promise<HostReading | undefined> => {
-  if (!hasRegressionGate(work)) return undefined
-  enterPhase(work, member, 'gate')
-  return readGateSignals(work, member)
+  if (!hasRegressionGate(engine)) return undefined
+  enterPhase(engine, member, 'gate')
+  return readGateSignals(engine, member)
 }
 
-const readGateSignals = (work: EngineState, member: string): Promise<HostReading> =>
-  callKeepingCachedView(work, async () => {
-    const reading = await work.driver.health!.read(member)
+const readGateSignals = (engine: EngineState, member: string): Promise<HostReading> =>
+  callKeepingCachedView(engine, async () => {
+    const reading = await engine.driver.health!.read(member)
     // One lost response must not disable the comparison.
     const isIncomplete = [reading.signals.clientPort, reading.signals.host].some(
       (answer) => answer?.ok === false,
     )
-    return isIncomplete && !work.signal.aborted ? work.driver.health!.read(member) : reading
+    return isIncomplete && !engine.signal.aborted ? engine.driver.health!.read(member) : reading
   })
 
-/** Sets the baseline for a member's turn. One that an earlier run has left takes precedence. */
+/** Sets the baseline for a member's turn. A baseline that an earlier run saved takes precedence. */
 export const recordBaseline = async (
-  work: EngineState,
+  engine: EngineState,
   member: string,
   view: ClusterView,
   host: HostReading,
 ): Promise<void> => {
   const sample = { ...host, member, view }
-  const earlier = work.savedBaselines.get(member)
-  const watch = { member, baseline: earlier ?? baselineOf(sample), unchecked: uncheckedInSample(sample) }
-  work.healthWatch = watch
-  // Without a rollback, the damage also stays if this run is killed or stops at another gate.
-  const isIrreversible = work.task.act === 'restart' || work.task.act === 'reboot'
-  // A repair has not read the marker files, and must not overwrite one.
-  if (isIrreversible && work.hasLoadedBaselines) await persistBaseline(work, watch)
+  const earlier = engine.savedBaselines.get(member)
+  const watch = { member, baseline: earlier ?? createBaseline(sample), unchecked: uncheckedRules(sample) }
+  engine.healthWatch = watch
+  // Without a rollback, the baseline must also survive if this run is killed or stops at another gate.
+  const isIrreversible = engine.task.act === 'restart' || engine.task.act === 'reboot'
+  // During a repair the marker files have not been loaded, and an existing one must not be overwritten.
+  if (isIrreversible && engine.hasLoadedBaselines) await persistBaseline(engine, watch)
 }
 
-/** Rolls back an unconfirmed member that has a new error of its own, and throws RollFailure. */
-export const revertIfRegressed = async (work: EngineState, pending: PendingChange): Promise<void> => {
-  const { healthWatch: watch, driver, policy } = work
+/** Rolls back an unconfirmed member that has a new error of its own, and throws RolloutFailure. */
+export const rollBackIfRegressed = async (engine: EngineState, pending: PendingChange): Promise<void> => {
+  const { healthWatch: watch, driver, policy } = engine
   if (!watch) return
   const isOwn = concernsMember(watch.member)
   const until = Math.min(driver.now() + policy.timeoutMs, pending.armedUntil - RESERVE_MS)
-  const regressions = await waitForBaseline(work, watch, isOwn, until)
-  // A member whose data files are gone would not start again, so only the end of its turn stops the run.
+  const regressions = await waitForBaseline(engine, watch, isOwn, until)
+  // A member without data files would not survive a rollback's restart. The run stops at the end of its turn.
   if (regressions.length === 0 || regressions.some(({ kind }) => kind === 'data-missing')) return
-  await persistBaseline(work, watch)
-  const { what, why, kinds, next, nextRun } = regressionFacts(work, watch, regressions)
-  const failure = await revertAndExplain(work, pending, { what, why })
-  if (work.signal.aborted || failure.result.reverted === undefined)
+  await persistBaseline(engine, watch)
+  const { what, why, kinds, next, nextRun } = regressionFacts(engine, watch, regressions)
+  const failure = await rollBackAndExplain(engine, pending, { what, why })
+  if (engine.signal.aborted || failure.result.reverted === undefined)
     throw failure.withFacts({ kinds, next, nextRun })
-  if (remainingRegressions(regressions, await compareHealthNow(work, watch), isOwn).length > 0)
+  if (remainingRegressions(regressions, await compareHealthNow(engine, watch), isOwn).length > 0)
     throw failure.withFacts({ kinds, next, nextRun, why: `${why}; the rollback did not fix that` })
-  await dropBaseline(work, watch.member)
+  await dropBaseline(engine, watch.member)
   throw failure.withFacts({
     kinds,
     ...thenRunAgain({ next: 'the rollback fixed the problem, so correct the change that caused it' }),
   })
 }
 
-/** Ends a member's turn with RollFailure if there is a new error. `sick` were unhealthy before the turn. */
-export const requireNoRegression = async (work: EngineState, sick: readonly string[]): Promise<void> => {
-  const { healthWatch: watch } = work
+/** Ends a member's turn with RolloutFailure if there is a new error. `unhealthy` is from before the turn. */
+export const requireNoRegression = async (
+  engine: EngineState,
+  unhealthy: readonly string[],
+): Promise<void> => {
+  const { healthWatch: watch } = engine
   if (!watch) return
   // During a repair, errors of the other members only become visible as the quorum returns.
-  const isRelevant = sick.length > 0 ? concernsMember(watch.member) : () => true
-  await requireBaseline(work, watch, dueBeforeHook(work, isRelevant))
+  const isRelevant = unhealthy.length > 0 ? concernsMember(watch.member) : () => true
+  await requireBaseline(engine, watch, exceptPortIfHookFollows(engine, isRelevant))
 }
 
-/** Throws RollFailure if `after-member` has not reopened a client port that closed in the member's turn. */
-export const requireReopenedPort = async (work: EngineState, member: string): Promise<void> => {
-  const watch = work.deferredWatches.get(member)
+/** Throws RolloutFailure if `after-member` has not reopened a client port that closed during the turn. */
+export const requireReopenedPort = async (engine: EngineState, member: string): Promise<void> => {
+  const watch = engine.deferredWatches.get(member)
   if (!watch) return
-  work.deferredWatches.delete(member)
-  await requireBaseline(work, { ...watch, reading: undefined }, concernsMember(member))
+  engine.deferredWatches.delete(member)
+  await requireBaseline(engine, { ...watch, reading: undefined }, concernsMember(member))
 }
 
 const requireBaseline = async (
-  work: EngineState,
+  engine: EngineState,
   watch: HealthWatch,
   isRelevant: FindingFilter,
 ): Promise<void> => {
-  const regressions = await waitForBaseline(work, watch, isRelevant)
-  if (regressions.length === 0) return acceptOrDefer(work, watch)
-  await persistBaseline(work, watch)
+  const regressions = await waitForBaseline(engine, watch, isRelevant)
+  if (regressions.length === 0) return acceptOrDefer(engine, watch)
+  await persistBaseline(engine, watch)
   const state = 'it is running, and no other member is restarted until this is fixed'
-  throw rollFailure(work, { ...regressionFacts(work, watch, regressions), state })
+  throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), state })
 }
 
 /**
- * Throws RollFailure if a member that an earlier run restarted is still less healthy than before. `next` is
- * exempt until the end of its own turn, which may be the fix. `after-member` is about to run for
- * the members in `unfinished`.
+ * Throws RolloutFailure if a member that an earlier run restarted is still less healthy than before. The
+ * member `next` is exempt, because its own turn may fix it. `unfinished` lists the members whose
+ * `after-member` is about to run.
  */
 export const requireNoEarlierRegression = async (
-  work: EngineState,
+  engine: EngineState,
   { next, unfinished = [] }: { readonly next?: string; readonly unfinished?: readonly string[] },
 ): Promise<void> => {
-  if (!hasRegressionGate(work)) return
-  if (!work.hasLoadedBaselines) await loadSavedBaselines(work)
-  for (const [member, baseline] of work.savedBaselines) {
+  if (!hasRegressionGate(engine)) return
+  if (!engine.hasLoadedBaselines) await loadSavedBaselines(engine)
+  for (const [member, baseline] of engine.savedBaselines) {
     if (member === next) continue
     const watch = { member, baseline, unchecked: [] }
     const isOwn = concernsMember(member)
-    const isRelevant = unfinished.includes(member) ? dueBeforeHook(work, isOwn) : isOwn
-    const regressions = await waitForBaseline(work, watch, isRelevant)
+    const isRelevant = unfinished.includes(member) ? exceptPortIfHookFollows(engine, isOwn) : isOwn
+    const regressions = await waitForBaseline(engine, watch, isRelevant)
     if (regressions.length > 0) {
       const what = `${member} still has a problem that began when an earlier run restarted it`
-      throw rollFailure(work, { ...regressionFacts(work, watch, regressions), what })
+      throw rolloutFailure(engine, { ...regressionFacts(engine, watch, regressions), what })
     }
-    await acceptOrDefer(work, watch)
+    await acceptOrDefer(engine, watch)
   }
-  if (work.signal.aborted) throw cancelledBefore(work, 'the next member was touched')
+  if (engine.signal.aborted) throw cancelledBefore(engine, 'the next member was touched')
 }
 
-const loadSavedBaselines = async (work: EngineState): Promise<void> => {
+const loadSavedBaselines = async (engine: EngineState): Promise<void> => {
   try {
-    const saved = await callKeepingCachedView(work, () => work.driver.health!.load())
-    for (const [member, baseline] of saved) work.savedBaselines.set(member, baseline)
-    work.hasLoadedBaselines = true
+    const saved = await callKeepingCachedView(engine, () => engine.driver.health!.load())
+    for (const [member, baseline] of saved) engine.savedBaselines.set(member, baseline)
+    engine.hasLoadedBaselines = true
   } catch (cause) {
     const what = 'cannot check whether an earlier run left a member with a new problem'
-    throw rollFailure(work, { what, why: errorClause(cause), cause })
+    throw rolloutFailure(engine, { what, why: errorClause(cause), cause })
   }
 }
 
@@ -162,23 +165,23 @@ const concernsMember =
 const isClosedPort: FindingFilter = ({ kind }) => kind === 'client-port'
 
 /** Excludes a closed client port if `after-member` is set, because that hook may reopen it. */
-const dueBeforeHook = ({ policy }: EngineState, isRelevant: FindingFilter): FindingFilter =>
+const exceptPortIfHookFollows = ({ policy }: EngineState, isRelevant: FindingFilter): FindingFilter =>
   policy.hasAfterHook ? (finding) => isRelevant(finding) && !isClosedPort(finding) : isRelevant
 
 /** Returns the relevant regressions that remain at the deadline, or after a cancel. */
 const waitForBaseline = async (
-  work: EngineState,
+  engine: EngineState,
   watch: HealthWatch,
   isRelevant: FindingFilter,
-  until = work.driver.now() + work.policy.timeoutMs,
+  until = engine.driver.now() + engine.policy.timeoutMs,
 ): Promise<readonly HealthFinding[]> => {
-  const { driver, signal } = work
-  enterPhase(work, watch.member, 'compare health')
+  const { driver, signal } = engine
+  enterPhase(engine, watch.member, 'compare health')
   let regressions: readonly HealthFinding[] = watch.closedPort ? [watch.closedPort] : []
   for (;;) {
-    const comparison = await compareHealthNow(work, watch)
+    const comparison = await compareHealthNow(engine, watch)
     regressions = remainingRegressions(regressions, comparison, isRelevant)
-    recordVerdict(work, regressions[0] ? notYet(causeWithEvidence(regressions[0])) : PASSED)
+    recordVerdict(engine, regressions[0] ? notYet(causeWithEvidence(regressions[0])) : PASSED)
     if (regressions.length === 0) {
       watch.unchecked = [...watch.unchecked, ...comparison.unchecked]
       watch.closedPort = comparison.regressions.find(isClosedPort)
@@ -201,11 +204,11 @@ const remainingRegressions = (
     ? regressions.filter(isRelevant)
     : earlier.filter(({ kind }) => unchecked.some((gap) => gap.kind === kind))
 
-const compareHealthNow = async (work: EngineState, watch: HealthWatch): Promise<HealthComparison> => {
+const compareHealthNow = async (engine: EngineState, watch: HealthWatch): Promise<HealthComparison> => {
   const { member, baseline } = watch
-  watch.reading ??= await readGateSignals(work, member)
+  watch.reading ??= await readGateSignals(engine, member)
   try {
-    const { view } = await observe(work, [])
+    const { view } = await observe(engine, [])
     return compareWithBaseline(baseline, { ...watch.reading, member, view })
   } catch (error) {
     const next = 'check the network between this machine and the hosts'
@@ -218,34 +221,34 @@ const compareHealthNow = async (work: EngineState, watch: HealthWatch): Promise<
   }
 }
 
-const acceptOrDefer = async (work: EngineState, watch: HealthWatch): Promise<void> => {
-  if (!watch.closedPort) return acceptHealth(work, watch)
+const acceptOrDefer = async (engine: EngineState, watch: HealthWatch): Promise<void> => {
+  if (!watch.closedPort) return acceptHealth(engine, watch)
   // The hook may fail, or the run may be killed during it.
-  await persistBaseline(work, watch)
-  work.deferredWatches.set(watch.member, watch)
+  await persistBaseline(engine, watch)
+  engine.deferredWatches.set(watch.member, watch)
 }
 
-const acceptHealth = async (work: EngineState, { member, unchecked }: HealthWatch): Promise<void> => {
+const acceptHealth = async (engine: EngineState, { member, unchecked }: HealthWatch): Promise<void> => {
   for (const gaps of groupBy(unchecked, ({ reason, text }) => reason ?? text)) {
     const kinds = [...new Set(gaps.map(({ kind }) => kind))]
-    const text = `health rules skipped for the ${wordsForTask(work.task).act} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
+    const text = `health rules skipped for the ${wordingFor(engine.task).noun} of ${member} (${kinds.join(', ')}): ${gaps[0].reason ?? gaps[0].text}`
     // Other gaps in the host signals are normal during a repair and on older hosts, so they get no warning.
-    if (gaps[0].isUnexpected || kinds.includes('client-port')) work.listener.leftOut?.(text)
-    else work.driver.say(text)
+    if (gaps[0].isUnexpected || kinds.includes('client-port')) engine.listener.skipped?.(text)
+    else engine.driver.say(text)
   }
-  await dropBaseline(work, member)
+  await dropBaseline(engine, member)
 }
 
 const regressionFacts = (
-  work: EngineState,
+  engine: EngineState,
   { member }: HealthWatch,
   regressions: readonly HealthFinding[],
 ) => {
   const cause = regressions.find(({ isRootCause }) => isRootCause) ?? regressions[0]!
   const { next, nextRun } = thenRunAgain(cause.next === '' ? { next: 'fix this problem' } : cause)
-  const marker = work.driver.health!.markerPath(member)
+  const marker = engine.driver.health!.markerPath(member)
   return {
-    what: `a new problem appeared after its ${wordsForTask(work.task).act}`,
+    what: `a new problem appeared after its ${wordingFor(engine.task).noun}`,
     member,
     shown: true,
     why: regressions.map(causeWithEvidence).join('; '),
@@ -255,22 +258,22 @@ const regressionFacts = (
   }
 }
 
-const persistBaseline = async (work: EngineState, { member, baseline }: HealthWatch): Promise<void> => {
-  if (work.savedBaselines.has(member)) return
+const persistBaseline = async (engine: EngineState, { member, baseline }: HealthWatch): Promise<void> => {
+  if (engine.savedBaselines.has(member)) return
   try {
-    await work.driver.health!.save(member, baseline)
-    work.savedBaselines.set(member, baseline)
+    await engine.driver.health!.save(member, baseline)
+    engine.savedBaselines.set(member, baseline)
   } catch (error) {
-    work.listener.leftOut?.(
+    engine.listener.skipped?.(
       `a later run cannot compare the health of ${member} with that before its restart: ${errorClause(error)}`,
     )
   }
 }
 
-const dropBaseline = async (work: EngineState, member: string): Promise<void> => {
-  if (!work.savedBaselines.delete(member)) return
+const dropBaseline = async (engine: EngineState, member: string): Promise<void> => {
+  if (!engine.savedBaselines.delete(member)) return
   // A marker file that stays only makes the next run repeat the comparison.
-  await callKeepingCachedView(work, () => work.driver.health!.delete(member)).catch((error: unknown) =>
-    work.driver.say(`${member}: ${errorClause(error)}`),
+  await callKeepingCachedView(engine, () => engine.driver.health!.delete(member)).catch((error: unknown) =>
+    engine.driver.say(`${member}: ${errorClause(error)}`),
   )
 }

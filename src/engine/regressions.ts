@@ -5,7 +5,7 @@ import { openClientPortAdvice } from '../cluster/status/client-port.js'
 import { evaluateHealth } from '../health/evaluate.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { HealthVerdict, Unchecked } from '../health/verdict.js'
-import type { ClusterView, HostReading, MemberView } from './port.js'
+import type { ClusterView, HostReading, MemberView } from './driver.js'
 
 /** The cluster, and the host of the member whose turn it is. */
 export interface HealthSample extends HostReading {
@@ -21,7 +21,7 @@ export interface HealthComparison {
 const answerOr = <T>(value: T | undefined, reason: string): Answer<T> =>
   value === undefined ? { ok: false, reason } : { ok: true, value }
 
-const answersInView = ({ name, ready, status, reason }: MemberView): EndpointAnswers => {
+const toEndpointAnswers = ({ name, ready, status, reason }: MemberView): EndpointAnswers => {
   const endpoint = status?.endpoint ?? name
   const healthy = { endpoint, healthy: true, took: '', tookMs: undefined, error: '', cause: '' }
   const health = answerOr(ready ? healthy : undefined, reason || 'it serves no linearizable reads')
@@ -37,7 +37,7 @@ const evaluateSample = ({ member, view, signals }: HealthSample): HealthVerdict 
     // The engine checks identities itself, because it knows which of them the run changes.
     expected: { members: undefined, maxLatencyMs: undefined, clusterId: '' },
     answers: {
-      endpoints: queried.map(answersInView),
+      endpoints: queried.map(toEndpointAnswers),
       members: answerOr(view.listed && { clusterId: '', memberId: '', members: view.listed }, unanswered),
       alarms: answerOr(view.alarms, unanswered),
     },
@@ -51,7 +51,7 @@ const errorFindings = ({ findings = [] }: HealthVerdict): readonly HealthFinding
 const errorKeys = ({ kind, members }: HealthFinding): readonly string[] =>
   (members.length > 0 ? members : ['*']).map((name) => `${kind} ${name}`)
 
-export const baselineOf = (sample: HealthSample): HealthBaseline => {
+export const createBaseline = (sample: HealthSample): HealthBaseline => {
   const verdict = evaluateSample(sample)
   const { clientPort } = sample.signals
   // A failed read is no evidence that an error existed, so it excuses none.
@@ -65,7 +65,7 @@ export const baselineOf = (sample: HealthSample): HealthBaseline => {
   }
 }
 
-export const uncheckedInSample = (sample: HealthSample): readonly Unchecked[] =>
+export const uncheckedRules = (sample: HealthSample): readonly Unchecked[] =>
   evaluateSample(sample).unchecked ?? []
 
 /** Returns the errors that `before` does not excuse. A client port that has closed counts as an error. */
@@ -76,7 +76,7 @@ export const compareWithBaseline = (before: HealthBaseline, after: HealthSample)
   const port = compareClientPort(before, after)
   return {
     regressions: [...errors, ...(port.regressions ?? [])],
-    unchecked: [...uncheckedInSample(after), ...(port.unchecked ?? [])],
+    unchecked: [...uncheckedRules(after), ...(port.unchecked ?? [])],
   }
 }
 

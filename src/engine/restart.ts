@@ -1,4 +1,4 @@
-/** Restarts members, or reboots their hosts, with the files that they have. Nothing can be reverted here. */
+/** Restarts members, or reboots their hosts. No file changes, so there is nothing to roll back. */
 import { REBOOTED_ENTRY, RESTARTED_ENTRY } from '../cluster/roll/history.js'
 import { errorClause, Failure } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
@@ -10,27 +10,34 @@ import {
   type Engine,
   oneByOneWithSameData,
   requireSameData,
-  ROLL_RULES,
+  DEFAULT_RULES,
   waitForCluster,
 } from './engine.js'
-import type { ClusterView, RollResult, Verdict } from './port.js'
-import { cancelledBefore, causeFacts, rollFailure, type Stop, thenRunAgain, wordsForTask } from './stop.js'
+import type { ClusterView, RolloutResult, Verdict } from './driver.js'
+import {
+  cancelledBefore,
+  causeFacts,
+  rolloutFailure,
+  type StopReason,
+  thenRunAgain,
+  wordingFor,
+} from './rollout-failure.js'
 import { soakMember } from './turn-marker.js'
-import { type Act, actBetweenGates, refuseDowntime } from './turns.js'
+import { type MemberChange, changeBetweenGates, refuseDowntime } from './turns.js'
 import { findMember } from './view.js'
 import { whyUnhealthy } from './wait.js'
 import {
   enterPhase,
   type EngineState,
   memberRequirements,
-  type RollRules,
+  type RolloutRules,
   steadyMemberCheck,
   successResult,
-} from './work.js'
+} from './state.js'
 
 /** What these engines need beyond `ClusterDriver`. Every call may throw Failure. */
 export interface RestartHosts {
-  /** Checks after `before-member` whether the member is still to be restarted. Throws if it must not be. */
+  /** Checks after `before-member` whether the member still needs its restart. Throws if that is unsafe. */
   isDue(member: string): Promise<boolean>
   /** Records on the host that the turn has begun, so that a later run can tell how far it got. */
   openTurn(member: string): Promise<void>
@@ -42,59 +49,59 @@ export interface RestartHosts {
   closeTurn(member: string): Promise<{ readonly why: string; readonly next: string } | undefined>
 }
 
-/** The rules of a roll, except that a restart repairs nothing: any unhealthy member blocks it. */
-export const RESTART_RULES: RollRules = { ...ROLL_RULES, nextMember: DEFRAGMENT_RULES.nextMember }
+/** The rules of a rolling restart, except that no member is repaired: any unhealthy member blocks. */
+export const RESTART_RULES: RolloutRules = { ...DEFAULT_RULES, nextMember: DEFRAGMENT_RULES.nextMember }
 
 /**
- * Returns `RESTART_RULES`, except that the members in `frozen` go first while they still do not answer. Any
- * other unhealthy member blocks that, because a frozen member may still vote.
+ * Returns `RESTART_RULES`, except that the members in `frozen` go first for as long as they do not respond.
+ * Any other unhealthy member blocks their restart, because a frozen member may still vote.
  */
-export const rulesToRevive = (frozen: readonly string[]): RollRules => ({
+export const rulesForFrozenMembers = (frozen: readonly string[]): RolloutRules => ({
   ...RESTART_RULES,
-  nextMember: (view, task, done, sick) => {
-    const others = sick.filter(
+  nextMember: (view, task, done, unhealthy) => {
+    const others = unhealthy.filter(
       ({ member }) => !frozen.includes(member) || done.includes(member) || findMember(view, member)?.status,
     )
-    return sick[0] && others.length === 0
-      ? { kind: 'next', member: sick[0].member }
+    return unhealthy[0] && others.length === 0
+      ? { kind: 'next', member: unhealthy[0].member }
       : RESTART_RULES.nextMember(view, task, done, others)
   },
 })
 
-const callOrStop = async <T>(work: EngineState, stop: Stop, call: () => Promise<T>): Promise<T> => {
-  work.cachedView = undefined
+const callOrStop = async <T>(engine: EngineState, stop: StopReason, call: () => Promise<T>): Promise<T> => {
+  engine.cachedView = undefined
   try {
     return await call()
   } catch (cause) {
-    if (work.signal.aborted && !stop.inHand) throw cancelledBefore(work, 'the next member was touched')
+    if (engine.signal.aborted && !stop.inHand) throw cancelledBefore(engine, 'the next member was touched')
     const kinds = cause instanceof Failure ? cause.facts.kinds : undefined
-    const cancelled = work.signal.aborted
-    throw rollFailure(work, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause })
+    const cancelled = engine.signal.aborted
+    throw rolloutFailure(engine, { ...stop, ...causeFacts(cause), ...(kinds && { kinds }), cancelled, cause })
   }
 }
 
-const restartAsItIs =
-  (hosts: RestartHosts): Act =>
-  async (work, { member, sick }, before) => {
-    const { driver, task, signal } = work
-    const { done } = wordsForTask(task)
-    await callOrStop(work, { what: `${member} was not ${done}`, member, shown: true }, () =>
+const restartOrReboot =
+  (hosts: RestartHosts): MemberChange =>
+  async (engine, { member, unhealthy }, before) => {
+    const { driver, task, signal } = engine
+    const { done } = wordingFor(task)
+    await callOrStop(engine, { what: `${member} was not ${done}`, member, shown: true }, () =>
       hosts.openTurn(member),
     )
-    const view = await checkBeforeOutage(work, member, before, sick)
+    const view = await checkBeforeOutage(engine, member, before, unhealthy)
     const isReboot = task.act === 'reboot'
     const what = isReboot ? 'the reboot of its host is not complete' : `${member} could not be restarted`
-    enterPhase(work, member, isReboot ? 'reboot' : 'restart')
-    await callOrStop(work, { what, member, inHand: true, shown: isReboot }, () =>
+    enterPhase(engine, member, isReboot ? 'reboot' : 'restart')
+    await callOrStop(engine, { what, member, inHand: true, shown: isReboot }, () =>
       isReboot
         ? hosts.reboot(member, signal).finally(() => driver.noteRestart(member))
-        : sick.includes(member)
+        : unhealthy.includes(member)
           ? hosts.restartFrozen(member).finally(() => driver.noteRestart(member))
           : driver.restart(member),
     )
     // A new boot may give etcd the PID that it had before.
-    await requireHealthyAgain(work, member, isReboot ? undefined : findMember(view, member)?.mainPid)
-    work.rolled.push(member)
+    await requireHealthyAgain(engine, member, isReboot ? undefined : findMember(view, member)?.mainPid)
+    engine.changed.push(member)
     await driver
       .audit(member, isReboot ? REBOOTED_ENTRY : RESTARTED_ENTRY)
       .catch((error: unknown) =>
@@ -102,29 +109,29 @@ const restartAsItIs =
       )
   }
 
-/** Waits until a member has stayed healthy in another process than `notPid`. Otherwise throws RollFailure. */
-const requireHealthyAgain = async (work: EngineState, member: string, notPid?: number): Promise<void> => {
-  const { policy, task } = work
-  const check = steadyMemberCheck(work, { ...memberRequirements(work, member), notPid })
-  const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    const verdict = check(view, index)
+/** Waits until a member has stayed healthy with a PID other than `oldPid`. Throws RolloutFailure. */
+const requireHealthyAgain = async (engine: EngineState, member: string, oldPid?: number): Promise<void> => {
+  const { policy, task } = engine
+  const checkSteady = steadyMemberCheck(engine, { ...memberRequirements(engine, member), oldPid })
+  const check = (view: ClusterView, index: string | undefined): Verdict => {
+    const verdict = checkSteady(view, index)
     // At a boot, etcd may exit until the host has its address, and systemd then tries again.
     const isRetried = task.act === 'reboot' && findMember(view, member)?.subState.startsWith('auto-restart')
     return !verdict.ok && isRetried ? { ...verdict, final: false } : verdict
   }
-  const { verdict, view, cancelled } = await soakMember(work, member, { judge })
+  const { verdict, view, cancelled } = await soakMember(engine, member, { check })
   const stop = { member, inHand: true, shown: true, cancelled }
   if (cancelled)
-    throw rollFailure(work, {
+    throw rolloutFailure(engine, {
       ...stop,
-      what: `${describeAbort(work.signal)} before it was seen to be healthy again`,
+      what: `${describeAbort(engine.signal)} before it was seen to be healthy again`,
     })
   if (verdict.ok) return
   const late = verdict.final ? '' : ` within ${formatDuration(policy.timeoutMs)} (health-timeout)`
-  throw rollFailure(work, {
+  throw rolloutFailure(engine, {
     ...stop,
-    what: `${member} did not become healthy after its ${wordsForTask(task).act}${late}`,
-    why: await whyUnhealthy(work, member, verdict.reason, view),
+    what: `${member} did not become healthy after its ${wordingFor(task).noun}${late}`,
+    why: await whyUnhealthy(engine, member, verdict.reason, view),
     state: 'this run changed none of its files, so it has nothing to roll back',
     next: 'check its journal; if its settings were edited, correct them on every host, and restart its service there; once it is healthy, run again',
     nextRun: {},
@@ -132,18 +139,19 @@ const requireHealthyAgain = async (work: EngineState, member: string, notPid?: n
 }
 
 /**
- * A unit that ran before and does not run now stops the run, because the same would happen on the next host.
+ * Records the end of the turn. A unit that ran before and is down now stops the run, because the same would
+ * happen on the next host.
  */
 export const closeRestartTurn = async (
-  work: EngineState,
+  engine: EngineState,
   hosts: RestartHosts,
   member: string,
 ): Promise<void> => {
-  enterPhase(work, member, 'other services')
+  enterPhase(engine, member, 'other services')
   const stop = { what: 'its progress marker could not be written', member, shown: true }
-  const down = await callOrStop(work, stop, () => hosts.closeTurn(member))
+  const down = await callOrStop(engine, stop, () => hosts.closeTurn(member))
   if (down === undefined) return
-  throw rollFailure(work, {
+  throw rolloutFailure(engine, {
     ...stop,
     what: 'services that ran before the reboot are still down',
     why: down.why,
@@ -153,25 +161,25 @@ export const closeRestartTurn = async (
 }
 
 /**
- * Returns the engine that restarts members or, with the act `reboot`, their hosts: one at a time between
- * gates, never while they lead, and the leader last. Needs `RESTART_RULES`. Its result also has the members
- * that were not due after their `before-member`. It throws RollFailure.
+ * Returns the engine that restarts members or, for a `reboot` task, their hosts: one at a time between gates,
+ * never while they lead, and the leader last. Needs `RESTART_RULES`. The result also lists the members that
+ * no longer needed a restart after `before-member`. The engine throws RolloutFailure.
  */
-export const restartEngine = (hosts: RestartHosts): Engine<RollResult> =>
-  defineEngine(async (work) => {
-    const { act, done } = wordsForTask(work.task)
-    refuseDowntime(work)
-    await oneByOneWithSameData(work, `before the first ${act}`, async (turn) => {
+export const restartEngine = (hosts: RestartHosts): Engine<RolloutResult> =>
+  defineEngine(async (engine) => {
+    const { noun, done } = wordingFor(engine.task)
+    refuseDowntime(engine)
+    await oneByOneWithSameData(engine, `before the first ${noun}`, async (turn) => {
       const { member } = turn
-      await beginTurn(work, member)
+      await beginTurn(engine, member)
       const stop = { what: `${member} was not ${done} after before-member`, member, shown: true }
-      if (await callOrStop(work, stop, () => hosts.isDue(member)))
-        await actBetweenGates(work, turn, restartAsItIs(hosts))
-      else work.rolled.push(member)
-      await finishTurn(work, member)
-      await closeRestartTurn(work, hosts, member)
+      if (await callOrStop(engine, stop, () => hosts.isDue(member)))
+        await changeBetweenGates(engine, turn, restartOrReboot(hosts))
+      else engine.changed.push(member)
+      await finishTurn(engine, member)
+      await closeRestartTurn(engine, hosts, member)
     })
-    await waitForCluster(work, [], 'all members are done, but the cluster is not healthy', false)
-    await requireSameData(work, `after the last ${act}`)
-    return successResult(work)
+    await waitForCluster(engine, [], 'all members are done, but the cluster is not healthy', false)
+    await requireSameData(engine, `after the last ${noun}`)
+    return successResult(engine)
   })

@@ -1,20 +1,20 @@
-// The steps that a roll and a renewal share: start the revert timer, swap the files, and confirm them. What
-// happens between the swap and the confirmation is their own.
+// The steps that a rolling restart and a certificate renewal share: start the rollback timer, swap the files,
+// and confirm them. apply/ssh-driver.ts runs a host script for each, such as host/sh/roll/swap.sh.
 
 import type { RolloutPhase } from '../cluster/roll/phase.js'
 import { errorClause } from '../failure.js'
 import { formatDuration } from '../time/format.js'
-import type { ClusterView } from './port.js'
+import type { ClusterView } from './driver.js'
 import {
   type Confirmation,
   type PendingChange,
-  revertAndExplain,
+  rollBackAndExplain,
   sendConfirmation,
-  awaitAndDescribeRevert,
-} from './revert.js'
-import { causeFacts, rollFailure } from './stop.js'
+  awaitAndDescribeRollback,
+} from './rollback.js'
+import { causeFacts, rolloutFailure } from './rollout-failure.js'
 import { findMember } from './view.js'
-import { type EngineState, enterPhase } from './work.js'
+import { type EngineState, enterPhase } from './state.js'
 
 /**
  * Extra time on the rollback timer beyond the health timeout and the soak time, for slow connections and
@@ -22,7 +22,7 @@ import { type EngineState, enterPhase } from './work.js'
  */
 const SLACK_MS = 60_000
 
-const FILES_WORDS = {
+const FILES_WORDING = {
   why: (cause: unknown) => causeFacts(cause).why,
   notSwapped: 'its new files could not be put in place',
   tooLate: 'its host rolled it back before it could be confirmed',
@@ -31,7 +31,7 @@ const FILES_WORDS = {
     `rolls it back automatically ${leftMs > 0 ? `within ${formatDuration(leftMs)}` : 'now'}`,
 }
 
-const CERTIFICATE_WORDS: typeof FILES_WORDS = {
+const CERTIFICATE_WORDING: typeof FILES_WORDING = {
   why: errorClause,
   notSwapped: 'its new certificate could not be put in place',
   tooLate: 'its host rolled back its certificate before the new one could be confirmed',
@@ -39,35 +39,36 @@ const CERTIFICATE_WORDS: typeof FILES_WORDS = {
   timerActs: () => 'rolls back to the old certificate automatically',
 }
 
-const swapWords = ({ task }: EngineState) => (task.act === 'renew' ? CERTIFICATE_WORDS : FILES_WORDS)
+const swapWording = ({ task }: EngineState) => (task.act === 'renew' ? CERTIFICATE_WORDING : FILES_WORDING)
 
 /**
- * Starts the member's revert timer, calls `beforeSwap`, and puts the staged files in place. After a cancel it
- * skips what is left, and the caller must revert. On a failure it reverts the member and throws RollFailure.
+ * Starts the member's rollback timer, calls `beforeSwap`, and moves the staged files into place. After a
+ * cancel it skips the remaining steps, and the caller must roll back. On a failure it rolls the member back
+ * and throws RolloutFailure.
  */
 export const armAndSwap = async (
-  work: EngineState,
+  engine: EngineState,
   member: string,
   view: ClusterView,
   beforeSwap?: (pending: PendingChange) => Promise<void>,
 ): Promise<PendingChange> => {
-  const { driver, policy } = work
+  const { driver, policy } = engine
   const seconds = Math.ceil((policy.timeoutMs + policy.soakMs + SLACK_MS) / 1000)
   const pending: PendingChange = {
     member,
     version: findMember(view, member)?.status?.version,
     armedUntil: driver.now() + seconds * 1000,
   }
-  pending.pid = await stepOrRevert(work, pending, {
+  pending.pid = await stepOrRollBack(engine, pending, {
     phase: 'arm',
     what: 'the rollback timer on its host could not be started',
     call: () => driver.arm(member, seconds),
   })
-  if (work.cancelledAt === undefined) await beforeSwap?.(pending)
-  if (work.cancelledAt !== undefined) return pending
-  await stepOrRevert(work, pending, {
+  if (engine.cancelledAt === undefined) await beforeSwap?.(pending)
+  if (engine.cancelledAt !== undefined) return pending
+  await stepOrRollBack(engine, pending, {
     phase: 'swap',
-    what: swapWords(work).notSwapped,
+    what: swapWording(engine).notSwapped,
     call: () => driver.swap(member),
   })
   return pending
@@ -78,50 +79,55 @@ interface Step<T> {
   /** The message if the call fails. */
   readonly what: string
   readonly call: () => Promise<T>
-  /** See `RevertReason.started`; default false. */
+  /** See `RollbackReason.started`; default false. */
   readonly started?: boolean
 }
 
 /**
  * Runs one step of a member's change and returns its result. A failed step may still have taken effect, so
- * this then reverts the member and throws RollFailure.
+ * this then rolls back the member and throws RolloutFailure.
  */
-export const stepOrRevert = async <T>(
-  work: EngineState,
+export const stepOrRollBack = async <T>(
+  engine: EngineState,
   pending: PendingChange,
   { phase, what, call, started = false }: Step<T>,
 ): Promise<T> => {
-  enterPhase(work, pending.member, phase)
+  enterPhase(engine, pending.member, phase)
   try {
     return await call()
   } catch (cause) {
-    throw await revertAndExplain(work, pending, { what, why: swapWords(work).why(cause), cause, started })
+    throw await rollBackAndExplain(engine, pending, {
+      what,
+      why: swapWording(engine).why(cause),
+      cause,
+      started,
+    })
   }
 }
 
 /**
- * Makes a member's new files final: stops the revert timer and writes the text `done` to the host's journal.
- * Throws RollFailure if the timer has fired already or the host does not respond.
+ * Makes a member's new files final: stops the rollback timer and writes `journalEntry` to the host's journal.
+ * Throws RolloutFailure if the timer has fired already or the host does not respond.
  */
 export const confirmSwap = async (
-  work: EngineState,
+  engine: EngineState,
   pending: PendingChange,
   confirmation: Confirmation,
 ): Promise<void> => {
   const { member, armedUntil } = pending
-  const words = swapWords(work)
-  enterPhase(work, member, 'confirm')
-  const outcome = await sendConfirmation(work, pending, confirmation)
+  const wording = swapWording(engine)
+  enterPhase(engine, member, 'confirm')
+  const outcome = await sendConfirmation(engine, pending, confirmation)
   if (outcome === 'confirmed') return
   if (outcome === 'reverted') {
-    const state = await awaitAndDescribeRevert(work, pending)
-    throw rollFailure(work, { what: words.tooLate, member, inHand: true, reverted: true, state })
+    const state = await awaitAndDescribeRollback(engine, pending)
+    throw rolloutFailure(engine, { what: wording.tooLate, member, inHand: true, reverted: true, state })
   }
-  throw rollFailure(work, {
-    what: words.notConfirmed(member),
+  throw rolloutFailure(engine, {
+    what: wording.notConfirmed(member),
     member,
     inHand: true,
     why: 'its host did not answer',
-    state: `unless the confirmation reached it, its host ${words.timerActs(armedUntil - work.driver.now())}`,
+    state: `unless the confirmation reached it, its host ${wording.timerActs(armedUntil - engine.driver.now())}`,
   })
 }

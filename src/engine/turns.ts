@@ -1,4 +1,4 @@
-// Members take turns in one place: restarts, defragmentation and membership changes all go through
+// A turn is one member's part of a rollout. Restarts, defragmentation and membership changes all go through
 // `changeMemberWithChecks`. Certificate renewal uses only `oneByOne`, because it needs no change of leader.
 
 import { lowestVersion } from '../cluster/version.js'
@@ -13,15 +13,15 @@ import {
   finishEarlierTurns,
   finishTurn,
 } from './end-of-turn.js'
-import { withMembershipCheck } from './old-members.js'
-import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './port.js'
+import { withMembershipCheck } from './outdated-membership.js'
+import { PASSED, type Verdict, type ClusterView, type Successor, refusalFacts } from './driver.js'
 import {
   sampleHostBeforeRestart,
   recordBaseline,
   requireNoEarlierRegression,
   requireNoRegression,
 } from './regression-gate.js'
-import { cancelledBefore, rollFailure, wordsForTask, causeFacts } from './stop.js'
+import { cancelledBefore, rolloutFailure, wordingFor, causeFacts } from './rollout-failure.js'
 import { findLeader, voterNames } from './view.js'
 import { waitFor } from './wait.js'
 import {
@@ -32,91 +32,94 @@ import {
   type EngineState,
   remainingMembers,
   unhealthyMembers,
-  type Next,
+  type NextMember,
   type Unhealthy,
   hostsToQuery,
-  judgeAllExcept,
-  judgeBeforeChange,
-} from './work.js'
+  clusterCheckExcept,
+  preChangeCheck,
+} from './state.js'
 
 const ATTEMPTS = 3
 
 /**
- * Moves the leadership away from a member that leads, unless it is the only voter, and returns the latest
- * view. Before the stop, this keeps clients connected and shows a failed transfer while nothing is down.
- * Throws RollFailure without touching the member. Any transfer, also a stopping leader's own, can drop a
- * write that a follower was forwarding (about one in ten under load), and the client only notices by its
- * timeout. So the leader is changed last, and the leadership moves only once.
+ * Transfers leadership away from the member if it leads and is not the only voter, and returns the latest
+ * view. Doing this before the member stops keeps clients connected, and reveals a failed transfer while
+ * nothing is down. Throws RolloutFailure without touching the member.
+ *
+ * Any transfer, including the one that a stopping leader makes itself, can drop a write that a follower was
+ * forwarding (about one in ten under load), and the client only notices by its timeout. The leader is
+ * therefore changed last, so that leadership moves only once.
  */
 export const transferLeadership = async (
-  work: EngineState,
+  engine: EngineState,
   member: string,
   seen: ClusterView,
 ): Promise<ClusterView> => {
-  const { driver, policy, task } = work
+  const { driver, policy, task } = engine
   const voters = voterNames(task)
   let view = seen
   let why = ''
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     if (voters.length === 1 || findLeader(view)?.name !== member) return view
-    const successors = rankSuccessors(work, member, view)
+    const successors = rankSuccessors(engine, member, view)
     const successor = successors[attempt % Math.max(1, successors.length)]
     if (successor === undefined) break
-    if (work.signal.aborted)
-      throw cancelledBefore(work, `leadership was transferred from ${member} to ${successor.name}`)
-    enterPhase(work, member, 'hand over')
+    if (engine.signal.aborted)
+      throw cancelledBefore(engine, `leadership was transferred from ${member} to ${successor.name}`)
+    enterPhase(engine, member, 'hand over')
     try {
       await driver.moveLeader(member, successor)
     } catch (error) {
       why = errorClause(error)
     }
     const wait = { until: driver.now() + policy.timeoutMs, closely: [] }
-    const waited = await waitFor(work, (latest) => judgeNewLeader(latest, member), wait)
-    if (waited.cancelled) throw cancelledBefore(work, `${member} was touched`)
+    const waited = await waitFor(engine, (latest) => checkNewLeader(latest, member), wait)
+    if (waited.cancelled) throw cancelledBefore(engine, `${member} was touched`)
     view = waited.view ?? view
     if (!waited.verdict.ok) why ||= waited.verdict.reason
     const leader = findLeader(view)?.name
     if (leader !== undefined && leader !== member)
-      work.listener.decided?.(`leadership transferred from ${member} to ${leader}`)
+      engine.listener.decided?.(`leadership transferred from ${member} to ${leader}`)
   }
   if (findLeader(view)?.name !== member) return view
-  throw rollFailure(work, {
-    what: `leadership could not be transferred away from it before its ${wordsForTask(task).act}`,
+  throw rolloutFailure(engine, {
+    what: `leadership could not be transferred away from it before its ${wordingFor(task).noun}`,
     member,
     why,
   })
 }
 
-const hasOldMembership = ({ task }: EngineState, member: string): boolean =>
+const hasOutdatedMembership = ({ task }: EngineState, member: string): boolean =>
   task.members.some((candidate) => candidate.name === member && candidate.isOld === true)
 
 /**
  * Moves the leadership away from a leader whose raft has an outdated member list. Call this before any health
- * check, because new members are unhealthy under such a leader. Throws RollFailure.
+ * check, because new members are unhealthy under such a leader. Throws RolloutFailure.
  */
-export const moveLeadershipIfOutdated = async (work: EngineState, view: ClusterView): Promise<void> => {
+export const moveLeadershipIfOutdated = async (engine: EngineState, view: ClusterView): Promise<void> => {
   const leader = findLeader(view)?.name
-  if (leader !== undefined && hasOldMembership(work, leader)) await transferLeadership(work, leader, view)
+  if (leader !== undefined && hasOutdatedMembership(engine, leader))
+    await transferLeadership(engine, leader, view)
 }
 
 /**
- * Returns the serving voters that could take over the leadership from `member`, best first: finished members,
- * then waiting ones, then leaving ones, each group by highest applied index. Except during an upgrade, those
- * on the oldest version come first in their group, because a newer version is still on trial between stages.
- * Voters whose raft has an outdated member list are left out.
+ * Returns the serving voters that could take over leadership from `member`, best first: finished members,
+ * then waiting ones, then leaving ones, each group by highest applied index. Except during an upgrade, voters
+ * on the oldest version come first in their group, because a staged upgrade is still testing the newer
+ * version. Voters with an outdated raft membership are left out.
  */
-const rankSuccessors = (work: EngineState, member: string, view: ClusterView): Successor[] => {
-  const done = doneMembers(work)
-  const leaving = work.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name)
-  const candidates = servingVoters(work, view).filter(
-    ({ name }) => name !== member && !hasOldMembership(work, name),
+const rankSuccessors = (engine: EngineState, member: string, view: ClusterView): Successor[] => {
+  const done = doneMembers(engine)
+  const leaving = engine.task.members.filter(({ leaves }) => leaves !== undefined).map(({ name }) => name)
+  const candidates = servingVoters(engine, view).filter(
+    ({ name }) => name !== member && !hasOutdatedMembership(engine, name),
   )
   const oldest = lowestVersion(candidates.map(({ status }) => status!.version))
   return candidates
     .map(({ name, status }) => ({
-      heir: { name, id: status!.memberId },
+      successor: { name, id: status!.memberId },
       rank: leaving.includes(name) ? 2 : done.includes(name) ? 0 : 1,
-      isOnTrial: work.task.upgradesFrom === undefined && status!.version !== oldest,
+      isOnTrial: engine.task.upgradesFrom === undefined && status!.version !== oldest,
       applied: BigInt(status!.raftAppliedIndex),
     }))
     .sort(
@@ -125,50 +128,50 @@ const rankSuccessors = (work: EngineState, member: string, view: ClusterView): S
         Number(a.isOnTrial) - Number(b.isOnTrial) ||
         (a.applied === b.applied ? 0 : a.applied > b.applied ? -1 : 1),
     )
-    .map(({ heir }) => heir)
+    .map(({ successor }) => successor)
 }
 
 /**
- * Checks that the members that see a leader, at least two, all see the same new one. The refusal is final if
- * all still name `member`, so that the transfer is retried at once.
+ * Checks that at least two members see a leader, and that all of those see the same new leader. The refusal
+ * is final if all still report `member`, so that the transfer is retried at once.
  */
-const judgeNewLeader = ({ members }: ClusterView, member: string): Verdict => {
+const checkNewLeader = ({ members }: ClusterView, member: string): Verdict => {
   const answered = members.flatMap(({ status }) => (status && status.leader !== '' ? [status] : []))
   const leaders = new Set(answered.map(({ leader }) => leader))
-  const old = members.find(({ name }) => name === member)?.status?.memberId
+  const oldLeaderId = members.find(({ name }) => name === member)?.status?.memberId
   const waiting: Verdict = {
     ok: false,
     reason: 'the members do not agree on a new leader',
     member,
-    final: leaders.size === 1 && old !== undefined && leaders.has(old),
+    final: leaders.size === 1 && oldLeaderId !== undefined && leaders.has(oldLeaderId),
   }
   return leaders.size === 1 && answered.length >= 2 && !waiting.final ? PASSED : waiting
 }
 
 /**
- * Throws RollFailure if stopping one member would stop writes, as with one or two voters. Passes if downtime
- * is allowed, or if there was no quorum to lose.
+ * Throws RolloutFailure if stopping one member would stop writes, as with one or two voters. Passes if
+ * downtime is allowed, or if there was no quorum to lose.
  */
-export const refuseDowntime = (work: EngineState): void => {
-  const voters = voterNames(work.task).length
-  if (voters > 2 || work.policy.allowDowntime || work.task.clusterId === '') return
-  throw rollFailure(work, {
-    what: `a cluster of ${count(voters, 'member')} accepts no writes while one ${wordsForTask(work.task).during}`,
+export const refuseDowntime = (engine: EngineState): void => {
+  const voters = voterNames(engine.task).length
+  if (voters > 2 || engine.policy.allowDowntime || engine.task.clusterId === '') return
+  throw rolloutFailure(engine, {
+    what: `a cluster of ${count(voters, 'member')} accepts no writes while one ${wordingFor(engine.task).during}`,
     next: 'set allow-downtime to accept that, or add members',
   })
 }
 
 /**
- * Throws RollFailure between two members if the run was cancelled or `max-write-gap` was exceeded. Does
+ * Throws RolloutFailure between two members if the run was cancelled or `max-write-gap` was exceeded. Does
  * nothing once all members are done.
  */
-export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
-  const { driver, policy, signal } = work
-  if (remainingMembers(work).length === 0) return
-  if (signal.aborted) throw cancelledBefore(work, 'the next member was touched')
+export const stopIfCancelledOrWritesStalled = (engine: EngineState): void => {
+  const { driver, policy, signal } = engine
+  if (remainingMembers(engine).length === 0) return
+  if (signal.aborted) throw cancelledBefore(engine, 'the next member was touched')
   const longest = driver.writeGap()?.longestMs ?? 0
   if (policy.maxWriteGapMs === undefined || longest <= policy.maxWriteGapMs) return
-  throw rollFailure(work, {
+  throw rolloutFailure(engine, {
     what: `writes stopped for ${formatDuration(longest)}, longer than max-write-gap allows (${formatDuration(policy.maxWriteGapMs)})`,
     next: 'find the cause (the diagnose operation) or raise max-write-gap, then run again: the next run continues from here',
     nextRun: runOf('diagnose'),
@@ -180,147 +183,159 @@ export const stopIfCancelledOrWritesStalled = (work: EngineState): void => {
  */
 export interface Turn {
   readonly member: string
-  readonly sick: readonly string[]
+  readonly unhealthy: readonly string[]
   /** Why they are unhealthy, as one clause with their names. */
-  readonly whySick: string
+  readonly unhealthyReasons: string
 }
 
 /**
- * Calls `act` for each remaining member, one at a time, and chooses each member after a fresh observation.
- * Throws RollFailure at the first failure and leaves the remaining members untouched.
+ * Calls `takeTurn` for each remaining member, one at a time, and chooses each member after a fresh
+ * observation. Throws RolloutFailure at the first failure and leaves the remaining members untouched.
  */
-export const oneByOne = async (work: EngineState, act: (turn: Turn) => Promise<void>): Promise<void> => {
+export const oneByOne = async (
+  engine: EngineState,
+  takeTurn: (turn: Turn) => Promise<void>,
+): Promise<void> => {
   for (;;) {
-    stopIfCancelledOrWritesStalled(work)
-    const turn = await chooseNext(work)
+    stopIfCancelledOrWritesStalled(engine)
+    const turn = await chooseNext(engine)
     if (!turn) return
-    // The plan leaves earlier turns to this point if a member had to be repaired first.
-    const earlier = turn.sick.length === 0 && work.task.act !== 'renew' ? earlierTurnsToFinish(work) : []
+    // The plan postpones an earlier run's unfinished turns until now if a member had to be repaired first.
+    const earlier =
+      turn.unhealthy.length === 0 && engine.task.act !== 'renew' ? earlierTurnsToFinish(engine) : []
     if (earlier.length > 0) {
-      await finishEarlierTurns(work, earlier)
+      await finishEarlierTurns(engine, earlier)
       continue
     }
-    requireNoCrash(work, turn)
-    // A repair takes nothing down that runs, and must not wait for other services.
-    if (turn.sick.length === 0) {
-      await requireNoEarlierRegression(work, { next: turn.member })
-      await requireEarlierDependents(work, turn.member)
+    requireNoCrash(engine, turn)
+    // A repair stops no healthy member, so it must not wait for other services.
+    if (turn.unhealthy.length === 0) {
+      await requireNoEarlierRegression(engine, { next: turn.member })
+      await requireEarlierDependents(engine, turn.member)
     }
-    await act(turn)
-    work.slowMember = undefined
-    work.startingMember = undefined
+    await takeTurn(turn)
+    engine.slowMember = undefined
+    engine.startingMember = undefined
   }
 }
 
 /**
  * Chooses the next member to change, waiting while an unhealthy one blocks it. If all are healthy, a member
- * whose turn an earlier run began goes first. Returns undefined when all are done. Throws RollFailure after
- * the health timeout or a cancel.
+ * whose turn an earlier run began goes first. Returns undefined when all are done. Throws RolloutFailure
+ * after the health timeout or a cancel.
  */
-const chooseNext = async (work: EngineState): Promise<Turn | undefined> => {
-  const { driver, policy, task, rules } = work
-  if (remainingMembers(work).length === 0) return undefined
-  enterPhase(work, '', 'choose')
-  let next: Next = { kind: 'finished' }
-  let sick: readonly Unhealthy[] = []
-  const judge = (view: ClusterView, index: string | undefined): Verdict => {
-    sick = unhealthyMembers(work, view, index)
-    next = rules.nextMember(view, task, work.rolled, sick)
+const chooseNext = async (engine: EngineState): Promise<Turn | undefined> => {
+  const { driver, policy, task, rules } = engine
+  if (remainingMembers(engine).length === 0) return undefined
+  enterPhase(engine, '', 'choose')
+  let next: NextMember = { kind: 'finished' }
+  let unhealthy: readonly Unhealthy[] = []
+  const check = (view: ClusterView, index: string | undefined): Verdict => {
+    unhealthy = unhealthyMembers(engine, view, index)
+    next = rules.nextMember(view, task, engine.changed, unhealthy)
     return next.kind === 'blocked'
       ? { ok: false, reason: next.reason, member: next.member, final: false }
       : PASSED
   }
-  const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(work) }
-  const { verdict, cancelled } = await waitFor(work, judge, wait)
-  if (cancelled) throw cancelledBefore(work, 'the next member was touched')
-  if (!verdict.ok) throw rollFailure(work, { what: wordsForTask(task).blocked, ...refusalFacts(verdict) })
-  const chosen = next as Next
+  const wait = { until: driver.now() + policy.timeoutMs, ...hostsToQuery(engine) }
+  const { verdict, cancelled } = await waitFor(engine, check, wait)
+  if (cancelled) throw cancelledBefore(engine, 'the next member was touched')
+  if (!verdict.ok) throw rolloutFailure(engine, { what: wordingFor(task).blocked, ...refusalFacts(verdict) })
+  const chosen = next as NextMember
   if (chosen.kind !== 'next') return undefined
-  const begun = remainingMembers(work).find((name) => driver.turns.unfinished.has(name))
+  const begun = remainingMembers(engine).find((name) => driver.turns.unfinished.has(name))
   return {
-    member: begun !== undefined && sick.length === 0 && task.act !== 'renew' ? begun : chosen.member,
-    sick: sick.map(({ member }) => member),
-    whySick: describeUnhealthy(sick),
+    member: begun !== undefined && unhealthy.length === 0 && task.act !== 'renew' ? begun : chosen.member,
+    unhealthy: unhealthy.map(({ member }) => member),
+    unhealthyReasons: describeUnhealthy(unhealthy),
   }
 }
 
 /**
- * The change of one member, made while it does not lead and all others are healthy. `view` is the last
- * observation. An act adds the member to `rolled` or throws RollFailure.
+ * Changes one member while it does not lead and all others are healthy. `view` is the last observation. The
+ * function must add the member to `engine.changed` or throw RolloutFailure.
  */
-export type Act = (work: EngineState, turn: Turn, view: ClusterView) => Promise<void>
+export type MemberChange = (engine: EngineState, turn: Turn, view: ClusterView) => Promise<void>
 
 /**
- * Runs one member's turn: `before-member`, a health check, a move of the leadership away from it, `act`,
- * checks of the cluster and of its raft's member list, `after-member`, a check of the dependent units. Throws
- * RollFailure.
+ * Runs one member's turn: `before-member`, a health gate, a leadership transfer if needed, `change`, checks
+ * of the cluster and the member's raft membership, `after-member`, and a check of the dependent units. Throws
+ * RolloutFailure.
  */
-export const changeMemberWithChecks = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
-  await beginTurn(work, turn.member)
-  await actBetweenGates(work, turn, act)
-  await finishTurn(work, turn.member)
+export const changeMemberWithChecks = async (
+  engine: EngineState,
+  turn: Turn,
+  change: MemberChange,
+): Promise<void> => {
+  await beginTurn(engine, turn.member)
+  await changeBetweenGates(engine, turn, change)
+  await finishTurn(engine, turn.member)
 }
 
-/** Runs the part of a turn between its hooks. Throws RollFailure. */
-export const actBetweenGates = async (work: EngineState, turn: Turn, act: Act): Promise<void> => {
+/** Runs the part of a turn between its hooks. Throws RolloutFailure. */
+export const changeBetweenGates = async (
+  engine: EngineState,
+  turn: Turn,
+  change: MemberChange,
+): Promise<void> => {
   const { member } = turn
-  const host = await sampleHostBeforeRestart(work, member)
-  const view = await transferLeadership(work, member, await gateBefore(work, turn))
-  requireNoCrash(work, turn)
-  if (host) await recordBaseline(work, member, view, host)
-  if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
-  await withMembershipCheck(work, member, async () => {
-    await act(work, turn, view)
-    watchForCrashes(work, turn)
-    await gateAfter(work, turn)
-    await requireNoRegression(work, turn.sick)
+  const host = await sampleHostBeforeRestart(engine, member)
+  const view = await transferLeadership(engine, member, await gateBefore(engine, turn))
+  requireNoCrash(engine, turn)
+  if (host) await recordBaseline(engine, member, view, host)
+  if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
+  await withMembershipCheck(engine, member, async () => {
+    await change(engine, turn, view)
+    watchForCrashes(engine, turn)
+    await gateAfter(engine, turn)
+    await requireNoRegression(engine, turn.unhealthy)
   })
 }
 
 /**
- * Throws RollFailure if a unit that an earlier run has stopped on another host still does not start.
+ * Throws RolloutFailure if a unit that an earlier run has stopped on another host still does not start.
  * Otherwise each new run would take that unit down on one more host.
  */
-const requireEarlierDependents = async (work: EngineState, member: string): Promise<void> => {
-  if (!work.driver.dependentsLeftDown) return
-  enterPhase(work, member, 'gate')
-  const down = await work.driver.dependentsLeftDown(member).catch((cause: unknown) => causeFacts(cause))
-  if (work.signal.aborted) throw cancelledBefore(work, `${member} was touched`)
+const requireEarlierDependents = async (engine: EngineState, member: string): Promise<void> => {
+  if (!engine.driver.dependentsLeftDown) return
+  enterPhase(engine, member, 'gate')
+  const down = await engine.driver.dependentsLeftDown(member).catch((cause: unknown) => causeFacts(cause))
+  if (engine.signal.aborted) throw cancelledBefore(engine, `${member} was touched`)
   if (down === undefined) return
   const what = `${DEPENDENTS_DOWN.what}, so ${member} was not touched`
-  throw rollFailure(work, { ...DEPENDENTS_DOWN, ...down, what, shown: true })
+  throw rolloutFailure(engine, { ...DEPENDENTS_DOWN, ...down, what, shown: true })
 }
 
-const gateBefore = async (work: EngineState, { member, sick }: Turn): Promise<ClusterView> => {
-  enterPhase(work, member, 'gate')
-  const wait = { until: work.driver.now() + work.policy.timeoutMs, ...hostsToQuery(work) }
-  const { verdict, view, cancelled } = await waitFor(work, judgeBeforeChange(work, member, sick), wait)
-  if (cancelled) throw cancelledBefore(work, `${member} was touched`)
+const gateBefore = async (engine: EngineState, { member, unhealthy }: Turn): Promise<ClusterView> => {
+  enterPhase(engine, member, 'gate')
+  const wait = { until: engine.driver.now() + engine.policy.timeoutMs, ...hostsToQuery(engine) }
+  const { verdict, view, cancelled } = await waitFor(engine, preChangeCheck(engine, member, unhealthy), wait)
+  if (cancelled) throw cancelledBefore(engine, `${member} was touched`)
   if (verdict.ok && view) return view
-  throw rollFailure(work, {
+  throw rolloutFailure(engine, {
     what: `the cluster is not healthy, so ${member} was not touched`,
     ...refusalFacts(verdict),
   })
 }
 
 /**
- * Waits until the cluster is healthy after a member's change, apart from the others in `sick`. Otherwise
- * throws RollFailure, and reverts nothing.
+ * Waits until the cluster is healthy after a member's change, apart from other members in `unhealthy`.
+ * Otherwise throws RolloutFailure, and rolls nothing back.
  */
-const gateAfter = async (work: EngineState, { member, sick }: Turn): Promise<void> => {
-  const { driver, policy } = work
-  enterPhase(work, member, 'gate after')
-  const except = sick.filter((name) => name !== member)
-  const waited = await waitFor(work, judgeAllExcept(work, except), {
+const gateAfter = async (engine: EngineState, { member, unhealthy }: Turn): Promise<void> => {
+  const { driver, policy } = engine
+  enterPhase(engine, member, 'gate after')
+  const except = unhealthy.filter((name) => name !== member)
+  const waited = await waitFor(engine, clusterCheckExcept(engine, except), {
     until: driver.now() + policy.timeoutMs,
-    ...hostsToQuery(work),
+    ...hostsToQuery(engine),
     onCancel: 'finish',
   })
   if (waited.verdict.ok) return
-  if (waited.cancelled) throw cancelledBefore(work, 'the next member was touched')
-  const itself = work.task.act === 'remove' ? '' : ` (${member} itself is healthy)`
-  throw rollFailure(work, {
-    what: `the cluster is not healthy after ${member} was ${wordsForTask(work.task).done}${itself}`,
+  if (waited.cancelled) throw cancelledBefore(engine, 'the next member was touched')
+  const itself = engine.task.act === 'remove' ? '' : ` (${member} itself is healthy)`
+  throw rolloutFailure(engine, {
+    what: `the cluster is not healthy after ${member} was ${wordingFor(engine.task).done}${itself}`,
     ...refusalFacts(waited.verdict),
   })
 }

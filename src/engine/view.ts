@@ -1,5 +1,5 @@
 import { highestRevision } from '../cluster/status/divergence.js'
-import type { ClusterView, MemberView, RollTask } from './port.js'
+import type { ClusterView, MemberView, RolloutTask } from './driver.js'
 
 export const findMember = (view: ClusterView, name: string): MemberView | undefined =>
   view.members.find((member) => member.name === name)
@@ -22,15 +22,15 @@ export const newestRevision = ({ members }: ClusterView): string =>
 
 /**
  * Checks whether a member has already left or has not joined yet, so that its health does not matter. A
- * leaving member counts until it is removed. `done` names the members whose turn is over.
+ * leaving member counts until it is removed. `done` lists the members whose turn is over.
  */
 export const isOutsideCluster = (
-  { name, joins, leaves }: RollTask['members'][number],
+  { name, joins, leaves }: RolloutTask['members'][number],
   done: readonly string[],
 ): boolean => (done.includes(name) ? leaves !== undefined : joins !== undefined)
 
-export const voterNames = ({ members }: Pick<RollTask, 'members'>): readonly string[] =>
+export const voterNames = ({ members }: Pick<RolloutTask, 'members'>): readonly string[] =>
   members.filter(({ votes }) => votes).map(({ name }) => name)
 
-export const restartsMembers = ({ act = 'roll' }: Pick<RollTask, 'act'>): boolean =>
+export const restartsMembers = ({ act = 'roll' }: Pick<RolloutTask, 'act'>): boolean =>
   ['roll', 'restart', 'reboot', 'move'].includes(act)

@@ -1,10 +1,10 @@
 import { MEMBER_CONDITIONS } from '../cluster/roll/phase.js'
 import { NO_EXIT_REASON, type ExitReason } from '../etcd/exit-reason.js'
 import { errorClause, errorSentence } from '../failure.js'
-import { judgeMember } from './gates.js'
-import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './port.js'
+import { checkMember } from './gates.js'
+import { notYet, type Refusal, describeRefusal, type Verdict, type ClusterView } from './driver.js'
 import { findMember } from './view.js'
-import { recordVerdict, observe, type EngineState } from './work.js'
+import { recordVerdict, observe, type EngineState } from './state.js'
 
 export interface WaitOptions {
   /** The deadline, on the driver's clock. */
@@ -49,18 +49,18 @@ const withEarlierReason = (last: Refusal, earlier: Refusal | undefined): Refusal
     : { ...last, reason: `${last.reason}; until then: ${describeRefusal(earlier, last.member)}` }
 
 /** Returns the member that a refusal blames, if it answers and sees a leader, but does not keep up. */
-const slowMemberIn = (
+const findSlowMember = (
   view: ClusterView,
   index: string | undefined,
   { member }: Refusal,
 ): string | undefined => {
   if (member === undefined) return undefined
-  const own = judgeMember(view, { name: member, clusterId: '', memberId: undefined, index })
+  const own = checkMember(view, { name: member, clusterId: '', memberId: undefined, index })
   return !own.ok && (own.condition === 'ready' || own.condition === 'caught up') ? member : undefined
 }
 
 /** Returns the member that a refusal blames, if its service is still in its first attempt to start. */
-const startingMemberIn = (view: ClusterView | undefined, verdict: Verdict): string | undefined => {
+const findStartingMember = (view: ClusterView | undefined, verdict: Verdict): string | undefined => {
   const seen = view?.members.find(({ name }) => !verdict.ok && name === verdict.member)
   const hasExited = seen?.restarts !== 0 || seen.subState.startsWith('auto-restart')
   return seen?.activeState === 'activating' && !hasExited ? seen.name : undefined
@@ -79,16 +79,16 @@ export const cancelDeadline = ({ cancelledAt, policy }: EngineState, began = -In
       )
 
 /**
- * Polls the cluster until `judge` has passed for `steadyMs`, its refusal is final, the deadline is reached,
+ * Polls the cluster until `check` has passed for `steadyMs`, its refusal is final, the deadline is reached,
  * or a cancel ends the wait. Returns the last result and view. An observation that throws counts as a failed
  * check. Never throws.
  */
 export const waitFor = async (
-  work: EngineState,
-  judge: (view: ClusterView, index: string | undefined) => Verdict,
+  engine: EngineState,
+  check: (view: ClusterView, index: string | undefined) => Verdict,
   { until, steadyMs, closely, onCancel = 'stop', onPass }: WaitOptions,
 ): Promise<WaitResult> => {
-  const { driver, policy } = work
+  const { driver, policy } = engine
   // Even without a soak, the two observations are one poll interval apart: a member that cannot dial a peer
   // seems connected to it until its next dial fails.
   const samples = steadyMs === undefined ? 1 : 2
@@ -96,52 +96,57 @@ export const waitFor = async (
   let view: ClusterView | undefined
   let verdict: Verdict = notYet('not checked yet')
   /** The latest refusal that is based on a status, since the check last passed. */
-  let answered: Refusal | undefined
-  /** The start of the current series of passing observations. */
-  let since: number | undefined
+  let lastStatusRefusal: Refusal | undefined
+  let passingSince: number | undefined
   let slowMember: string | undefined
   const began = driver.now()
   const deadline = () =>
     onCancel === 'stop'
       ? until
-      : Math.min(until, cancelDeadline(work, onCancel === 'shorten' ? began : undefined))
-  const earliestPass = () => (since ?? driver.now()) + (steadyMs ?? 0)
-  const isCancelledInSoak = () => Boolean(steadyMs) && (since ?? Infinity) < (work.cancelledAt ?? -Infinity)
+      : Math.min(until, cancelDeadline(engine, onCancel === 'shorten' ? began : undefined))
+  const earliestPass = () => (passingSince ?? driver.now()) + (steadyMs ?? 0)
+  const isCancelledInSoak = () =>
+    Boolean(steadyMs) && (passingSince ?? Infinity) < (engine.cancelledAt ?? -Infinity)
   for (;;) {
-    const cancelled = work.cancelledAt !== undefined && onCancel !== 'shorten'
+    const cancelled = engine.cancelledAt !== undefined && onCancel !== 'shorten'
     if (cancelled && (onCancel === 'stop' || isCancelledInSoak() || earliestPass() > deadline()))
       return { verdict: verdict.ok ? notYet('its soak was not over') : verdict, view, cancelled }
     const started = driver.now()
     try {
-      const seen = await observe(work, closely)
+      const seen = await observe(engine, closely)
       view = seen.view
-      verdict = judge(view, seen.index)
-      if (!verdict.ok) slowMember = slowMemberIn(view, seen.index, verdict)
+      verdict = check(view, seen.index)
+      if (!verdict.ok) slowMember = findSlowMember(view, seen.index, verdict)
     } catch (error) {
       verdict = notYet(errorClause(error))
     }
-    recordVerdict(work, verdict)
+    recordVerdict(engine, verdict)
     if (verdict.ok) {
-      answered = undefined
-      if (since === undefined) onPass?.(started)
-      since ??= started
+      lastStatusRefusal = undefined
+      if (passingSince === undefined) onPass?.(started)
+      passingSince ??= started
       passes += 1
       // Only the time between the start of the first observation and the start of this one is known to be
       // healthy.
-      if (passes >= samples && started - since >= (steadyMs ?? 0)) return { verdict, view, cancelled: false }
+      if (passes >= samples && started - passingSince >= (steadyMs ?? 0))
+        return { verdict, view, cancelled: false }
     } else {
-      since = undefined
+      passingSince = undefined
       passes = 0
-      if (isBasedOnStatus(verdict)) answered = verdict
+      if (isBasedOnStatus(verdict)) lastStatusRefusal = verdict
       if (verdict.final) return { verdict, view, cancelled: false }
     }
     if (driver.now() + policy.pollMs > deadline()) {
-      work.slowMember ??= slowMember
-      work.startingMember ??= startingMemberIn(view, verdict)
+      engine.slowMember ??= slowMember
+      engine.startingMember ??= findStartingMember(view, verdict)
       const unsteady = notYet('it was healthy, but not long enough before the deadline')
-      return { verdict: verdict.ok ? unsteady : withEarlierReason(verdict, answered), view, cancelled }
+      return {
+        verdict: verdict.ok ? unsteady : withEarlierReason(verdict, lastStatusRefusal),
+        view,
+        cancelled,
+      }
     }
-    await driver.sleep(policy.pollMs, work.signal.aborted ? undefined : work.signal)
+    await driver.sleep(policy.pollMs, engine.signal.aborted ? undefined : engine.signal)
   }
 }
 
@@ -182,13 +187,13 @@ export const whyUnhealthy = async (
   reason: string,
   seen: ClusterView | undefined,
 ): Promise<string> => {
-  let words: ExitReason = NO_EXIT_REASON
+  let exitReason: ExitReason = NO_EXIT_REASON
   try {
-    words = await driver.lastWords(member)
+    exitReason = await driver.readExitReason(member)
   } catch (error) {
     driver.say(errorSentence(error))
   }
-  const { ended, said, lastWarning: logged = said } = words
+  const { ended, said, lastWarning: logged = said } = exitReason
   const state = seen && findMember(seen, member)?.activeState
   // The journal explains nothing if etcd is running, or if no observation has followed the restart.
   if (state === undefined || state === '' || state === 'active') return reason

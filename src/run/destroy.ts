@@ -1,5 +1,5 @@
 /** `destroy` and `plan-destroy`. They need only hosts and a login, and no member has to answer. */
-import { carryOut } from '../apply/carry-out.js'
+import { applyStages } from '../apply/apply-stages.js'
 import type { MemberToDestroy } from '../cluster/data/destroy.js'
 import { knownMembers } from '../etcd/storage/database.js'
 import { walIdentity } from '../etcd/storage/wal.js'
@@ -24,36 +24,36 @@ import { showPlan } from './deploy/show-plan.js'
 import { findOldData } from './locate/old-data.js'
 import { searchHost, failureBeforeAnyChange } from './locate/search.js'
 import { locatedByInputs, overSessions } from './locate/sites.js'
-import { type Run, runFor } from './run.js'
+import { type Run, withDesired } from './run.js'
 import { withLocks, withSessions } from './sessions.js'
 
-interface LocatedHome extends Pick<MemberToDestroy, 'home' | 'sharers'> {
+interface LocatedMember extends Pick<MemberToDestroy, 'home' | 'sharers'> {
   readonly session: HostSession
 }
 
 /** Shows what is left of the cluster and, unless this is a plan, destroys it. Throws Failure. */
-export const destroy = (asked: Run): Promise<void> => {
-  const { leaving = [], ...given } = asked.inputs.desired
-  const run = runFor(asked, { ...given, members: [...given.members, ...leaving] })
+export const destroy = (initialRun: Run): Promise<void> => {
+  const { leaving = [], ...given } = initialRun.inputs.desired
+  const run = withDesired(initialRun, { ...given, members: [...given.members, ...leaving] })
   return withSessions(run, async (sessions, cleanupSessions) => {
-    const homes = await findMembersToDestroy(run, sessions)
-    const work = (): Promise<void> => planAndDestroy(run, homes, { sessions, cleanupSessions })
-    const locks = homes.map(({ session, home: { serviceName } }) => ({ session, serviceName }))
+    const located = await findMembersToDestroy(run, sessions)
+    const work = (): Promise<void> => planAndDestroy(run, located, { sessions, cleanupSessions })
+    const locks = located.map(({ session, home: { serviceName } }) => ({ session, serviceName }))
     return given.mode === 'plan' ? work() : withLocks(run, locks, work)
   })
 }
 
 /**
- * Finds the cluster that the inputs mean, and returns its members' homes; none if the hosts have no etcd. A
- * destroyed cluster counts, so that a repeated run picks no other. Warns of an unused `data-dir`. Throws
- * Failure if the cluster or a home is unclear.
+ * Finds the cluster that the inputs select, and returns its members' services and directories; none if the
+ * hosts have no etcd. A destroyed cluster also matches, so that a repeated run selects no other. Warns of an
+ * unused `data-dir`. Throws Failure if the cluster or a member's directories are ambiguous.
  */
 const findMembersToDestroy = async (
   run: Run,
   sessions: readonly HostSession[],
-): Promise<readonly LocatedHome[]> => {
+): Promise<readonly LocatedMember[]> => {
   const { desired, givenPlaces } = run.inputs
-  const hosts = await run.part('Find the members', () =>
+  const hosts = await run.group('Find the members', () =>
     Promise.all(
       sessions.map(async (session, index) => {
         const { member, etcds, destroyed } = await searchHost(session, desired.members[index]!, {
@@ -66,27 +66,30 @@ const findMembersToDestroy = async (
   if (hosts.every(({ etcds }) => etcds.every((etcd) => startSettings(etcd) === undefined))) return []
   const choice = chooseCluster(hosts, givenPlaces, 'running or stopped')
   if (choice.kind !== 'found') throw failureBeforeAnyChange(choice.facts)
-  const found = sessions.flatMap((session, index) => {
+  const matches = sessions.flatMap((session, index) => {
     const etcd = choice.etcds[index]
     return etcd
       ? { session, home: serviceAndDirectoriesOf(session.member, etcd), etcds: hosts[index]!.etcds }
       : []
   })
-  const findings = found.flatMap(({ home }) => ('problem' in home ? home : []))
+  const findings = matches.flatMap(({ home }) => ('problem' in home ? home : []))
   if (findings.length > 0) await showPlan(run, NOTHING_OBSERVED, blocked(CANNOT_DESTROY, { findings }))
-  const homes = found.flatMap(({ session, home, etcds }) =>
+  const located = matches.flatMap(({ session, home, etcds }) =>
     'problem' in home ? [] : { session, home, sharers: etcdsSharingDataDir(home, etcds) },
   )
-  for (const { session, home } of homes)
+  for (const { session, home } of located)
     if ((givenPlaces.dataDir ?? home.dataDir) !== home.dataDir)
       run.ci.warning(
         ofMember(session.member, `data-dir is not used, because its service has ${home.dataDir}`),
       )
-  return homes
+  return located
 }
 
-/** Changes nothing. */
-const inspectMemberToDestroy = async ({ session, home, sharers }: LocatedHome): Promise<MemberToDestroy> => {
+const inspectMemberToDestroy = async ({
+  session,
+  home,
+  sharers,
+}: LocatedMember): Promise<MemberToDestroy> => {
   const { unitText, logHead, pages, ...state } = await inspectServiceAndData(session, home)
   const { clusterId = '', memberId = '' } = walIdentity(logHead) ?? {}
   const { members } = knownMembers(pages, memberId)
@@ -103,22 +106,22 @@ const inspectMemberToDestroy = async ({ session, home, sharers }: LocatedHome): 
 }
 
 /**
- * Inspects the members, shows the plan and, unless only that was asked for, destroys the cluster. Records how
- * to undo that or, with `remove-data`, which old data is left. Throws Failure.
+ * Inspects the members, shows the plan and, unless the run only plans, destroys the cluster. Records how to
+ * undo that or, with `remove-data`, which old data is left. Throws Failure.
  */
 const planAndDestroy = async (
   run: Run,
-  homes: readonly LocatedHome[],
+  located: readonly LocatedMember[],
   opened: Record<'sessions' | 'cleanupSessions', readonly HostSession[]>,
 ): Promise<void> => {
   const { desired } = run.inputs
-  const found = await run.part('Inspect the hosts', () => Promise.all(homes.map(inspectMemberToDestroy)))
+  const found = await run.group('Inspect the hosts', () => Promise.all(located.map(inspectMemberToDestroy)))
   const plan = await showPlan(run, NOTHING_OBSERVED, planDestroy(desired, found))
   if (desired.mode === 'plan') return
   const { sites } = locatedByInputs(desired, opened.sessions)
   const cleanupSites = overSessions(sites, opened.cleanupSessions)
   const hosts = desired.members.map((member, index) => ({ member, site: sites[index]! }))
-  await carryOut(
+  await applyStages(
     'destroy',
     plan.stages,
     createStageContext(run, { observed: NOTHING_OBSERVED, hosts, cleanupSites }),

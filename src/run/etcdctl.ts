@@ -17,9 +17,9 @@ import { withReachable } from './sessions.js'
 const STATUS_MS = 2000
 
 /**
- * Runs etcdctl on the host of a member or, with `endpoints`, on this machine, and returns its exit status.
- * If the call's `--endpoints` is the URL of one member, it runs on that one's host. Throws Failure if it
- * cannot be started, or is cut off.
+ * Runs etcdctl on the host of a member or, with `endpoints`, on this machine, and returns its exit status. If
+ * the call's `--endpoints` is the URL of one member, it runs on that member's host. Throws Failure if etcdctl
+ * cannot be started, or its connection is lost.
  */
 export const runUsersEtcdctl = async (run: Run, call: EtcdctlCall, streams: Streams): Promise<number> => {
   const { endpoints } = run.inputs.desired
@@ -53,17 +53,17 @@ interface Candidate {
 }
 
 /**
- * Returns the first member that votes and sees a leader, and warns of those before it. Without one, returns
- * the first that answers at all, else the very first: etcdctl then says itself what is wrong.
+ * Returns the first member that votes and sees a leader, and warns of those it skips. If there is none,
+ * returns the first that responds, or else the first candidate: etcdctl then reports the problem itself.
  */
 const firstServing = async ({ ci }: Run, candidates: readonly Candidate[]): Promise<Candidate> => {
   if (candidates.length === 1) return candidates[0]!
   const statuses = candidates.map(({ site, endpoint }) =>
     askEndpoint({ run: etcdctlOn(site), access: { endpoint, commandTimeoutMs: STATUS_MS } }, STATUS),
   )
-  for (const [at, asked] of statuses.entries()) {
-    const status = await asked
-    // A member that refuses to tell its status to this user may well serve the command.
+  for (const [at, pending] of statuses.entries()) {
+    const status = await pending
+    // A member that denies its status to this user may still serve the command.
     const serves = status.ok
       ? status.value.leader !== '' && !status.value.isLearner
       : problemKindOfError(status.reason, 'down') === 'authentication'
@@ -79,7 +79,7 @@ const firstServing = async ({ ci }: Run, candidates: readonly Candidate[]): Prom
   return chosen
 }
 
-/** Throws Failure if `expect-cluster-id` is set, unless each endpoint that answers is of it, and one does. */
+/** If `expect-cluster-id` is set, throws Failure unless an endpoint responds and all that do have that ID. */
 const requireExpectedCluster = async (
   { inputs: { desired } }: Run,
   etcdctl: EndpointRoute['run'],
@@ -87,9 +87,9 @@ const requireExpectedCluster = async (
 ): Promise<void> => {
   const expected = desired.health.expectClusterId
   if (expected === '') return
-  const ask = (endpoint: string) =>
+  const queryId = (endpoint: string) =>
     askClusterId({ run: etcdctl, access: { endpoint, commandTimeoutMs: STATUS_MS } })
-  const answers = await Promise.all(endpoints.split(',').map(ask))
+  const answers = await Promise.all(endpoints.split(',').map(queryId))
   const ids = answers.flatMap((answer) => (answer.ok ? answer.value.clusterId : []))
   const other = ids.find((id) => id !== expected)
   if (ids.length > 0 && other === undefined) return

@@ -21,7 +21,7 @@ export const closeSessions = async (sessions: readonly HostSession[]): Promise<v
  * Returns a function that opens sessions to the members' hosts. Until `wait-for-hosts` has passed, it retries
  * those that may be booting. If the operation needs `all` hosts, any other failure ends the wait.
  */
-export const waitingForHosts = (
+export const retryingOpener = (
   run: Run,
   members: readonly Member[],
   options: OpenOptions,
@@ -44,7 +44,7 @@ export const waitingForHosts = (
         const hasTimedOut = run.inputs.waitForHostsMs > 0 && leftMs <= 0
         return {
           sessions,
-          failures: [...distinct].map((one) => (hasTimedOut ? afterWaiting(run, one) : one)),
+          failures: [...distinct].map((one) => (hasTimedOut ? withWaitTime(run, one) : one)),
         }
       }
       // A host may reboot while another one is awaited, so the sessions are all opened together at the end.
@@ -57,7 +57,7 @@ export const waitingForHosts = (
   }
 }
 
-/** Later attempts require a key that `accept-new` has accepted. A jump host's failure is every member's. */
+/** Pins the host keys that `accept-new` accepts for later attempts. A failed jump host fails all members. */
 const openerWithPinnedKeys = (options: OpenOptions) => {
   let { knownHosts } = options
   const onAcceptedKey: OpenOptions['onAcceptedKey'] = (line, ...details) => {
@@ -80,7 +80,7 @@ const announceWait = ({ ci, inputs }: Run, members: readonly Member[], cause: un
   ci.info(`waiting up to ${formatAge(inputs.waitForHostsMs)} for ${names}: ${errorClause(cause)}`)
 }
 
-const afterWaiting = ({ inputs }: Run, failure: unknown): unknown =>
+const withWaitTime = ({ inputs }: Run, failure: unknown): unknown =>
   failure instanceof Failure && mayBeBooting(failure)
     ? failure.withFacts({
         what: `${failure.facts.what} after waiting ${formatAge(inputs.waitForHostsMs)} (wait-for-hosts)`,

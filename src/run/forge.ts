@@ -17,9 +17,9 @@ import {
   type GivenInputs,
   isPlannedOutage,
   notificationIfKilled,
-  notificationOf,
+  buildNotification,
 } from './ending/notification.js'
-import { NEW_PULL_REQUEST } from './ending/spent-approval.js'
+import { NEW_PULL_REQUEST } from './ending/outdated-approval.js'
 import type { Run } from './run.js'
 
 const accessFor = (ci: Ci, { read }: GivenInputs, signal: AbortSignal): Access => ({
@@ -29,7 +29,7 @@ const accessFor = (ci: Ci, { read }: GivenInputs, signal: AbortSignal): Access =
   token: read('github-token'),
 })
 
-/** Leaves a notification for the post step, which sends it unless `sendNotification` gets to replace it. */
+/** Saves a notification for the post step, which sends it unless `sendNotification` replaces it. */
 export const prepareNotification = (ci: Ci, inputs: GivenInputs): void => {
   const notification = notificationIfKilled(inputs)
   if (notification) ci.state(STATE.notification, JSON.stringify(notification))
@@ -45,7 +45,7 @@ export const sendNotification = async (
 ): Promise<void> => {
   if (inputs.read('notify') === '') return
   try {
-    const notification = notificationOf(inputs, outcome, errorText)
+    const notification = buildNotification(inputs, outcome, errorText)
     ci.state(STATE.notification, JSON.stringify(notification ?? {}))
     if (notification === undefined && isPlannedOutage(outcome))
       ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.')
@@ -62,7 +62,7 @@ export const sendNotification = async (
  * Fails a plan with `expect-plan: pull-request` if the pull request could be merged with approvals that the
  * deploy would reject. Call it after the comment is posted, because the comment's time decides.
  */
-export const failIfApprovalIsVoid = async (
+export const failIfApprovalIsInvalid = async (
   ci: Ci,
   given: GivenInputs,
   { operation, plan, planDigest: digest, failure }: Outcome,
@@ -83,8 +83,8 @@ export const failIfApprovalIsVoid = async (
 }
 
 /**
- * Returns the cluster file, and then the files that the cluster refers to, as paths in their repository. A
- * re-run also repeats the inputs of its old workflow file.
+ * Returns the cluster file, and then the files that the cluster refers to, as paths in their repository. For
+ * a re-run, also returns the workflow file, because a re-run uses the inputs of the old version of that file.
  */
 const clusterFiles = ({ file, cluster }: GivenInputs): readonly string[] => {
   if (file === undefined || cluster === undefined) return []

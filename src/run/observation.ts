@@ -11,8 +11,8 @@ import { holdsDataOfUnit, currentMemberOn } from '../plan/state/current-member.j
 import { formatDuration } from '../time/format.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
 import { newMemberFinder } from './locate/for-changes.js'
-import { overSessions, locatedByInputs, locksOf } from './locate/sites.js'
-import { type Run, runFor } from './run.js'
+import { overSessions, locatedByInputs, locksToTake } from './locate/sites.js'
+import { type Run, withDesired } from './run.js'
 import { withLocatedMembers, withLocks, withSessions } from './sessions.js'
 
 /** The cluster as it was a moment ago, with the inputs and sites that match it. */
@@ -24,39 +24,39 @@ export interface Observation {
   readonly observed: Observed
 }
 
-/** Work on a cluster. Each call of `observeCluster` finds its members again. */
+/** Work on a cluster. Each call of `observeCluster` locates its members again. */
 type ClusterWork = (observeCluster: () => Promise<Observation>) => Promise<void>
 
 /**
  * Connects to the hosts, locks the cluster unless this is a plan, and runs `work` with a function that
  * observes the cluster again on each call. Throws Failure.
  */
-export const withCluster = (asked: Run, work: ClusterWork): Promise<void> => {
-  const { operation, mode } = asked.inputs.desired
+export const withCluster = (initialRun: Run, work: ClusterWork): Promise<void> => {
+  const { operation, mode } = initialRun.inputs.desired
   // Only the service and its files show whether a member would start again.
   if (!OPERATIONS[operation].configuresMembers && !isRestartOperation(operation)) {
-    return withLocatedMembers(asked, (run, sites, cleanupSites) =>
+    return withLocatedMembers(initialRun, (run, sites, cleanupSites) =>
       work(async () => ({ run, sites, cleanupSites, observed: await observeHosts(run, sites) })),
     )
   }
-  return withSessions(asked, (sessions, cleanupSessions) => {
-    const find = newMemberFinder(asked, sessions)
+  return withSessions(initialRun, (sessions, cleanupSessions) => {
+    const find = newMemberFinder(initialRun, sessions)
     const observeCluster = (): Promise<Observation> =>
-      asked.part(TITLE, async () => {
+      initialRun.group(TITLE, async () => {
         const { desired, ...found } = await find()
         const { sites } = found
-        const observed = await withUsersSeen(desired, found, asked.inputs.secrets.userPasswords)
-        logHosts(asked, observed)
-        logCluster(asked, observed)
+        const observed = await withUsersSeen(desired, found, initialRun.inputs.secrets.userPasswords)
+        logHosts(initialRun, observed)
+        logCluster(initialRun, observed)
         return {
-          run: runFor(asked, desired),
+          run: withDesired(initialRun, desired),
           sites,
           cleanupSites: overSessions(sites, cleanupSessions),
           observed,
         }
       })
-    const guess = { run: asked, sites: locatedByInputs(asked.inputs.desired, sessions).sites }
-    return mode === 'plan' ? work(observeCluster) : workLocked(guess, observeCluster, work)
+    const guess = { run: initialRun, sites: locatedByInputs(initialRun.inputs.desired, sessions).sites }
+    return mode === 'plan' ? work(observeCluster) : runWithLocks(guess, observeCluster, work)
   })
 }
 
@@ -64,7 +64,7 @@ const TITLE = 'Inspect the hosts'
 
 type Lockable = Pick<Observation, 'run' | 'sites'>
 
-const requiredLocks = ({ run, sites }: Lockable) => locksOf({ desired: run.inputs.desired, sites })
+const requiredLocks = ({ run, sites }: Lockable) => locksToTake({ desired: run.inputs.desired, sites })
 
 /** The names are joined so that two sets of locks can be compared. */
 const lockNames = (lockable: Lockable): string =>
@@ -73,18 +73,18 @@ const lockNames = (lockable: Lockable): string =>
     .join()
 
 /**
- * Runs `work` under the service's locks, and explains its failure. An observation checks the guessed service
- * name. That observation runs without locks if the locks are refused and only a port identifies the cluster.
- * The function retries after one wrong guess, then throws Failure.
+ * Runs `work` under the locks of the guessed service name, and explains its failure. The first observation
+ * verifies the guess. If the locks are refused and only a port identifies the cluster, that observation runs
+ * without locks. Retries after one wrong guess, then throws Failure.
  */
-const workLocked = async (
+const runWithLocks = async (
   guess: Lockable,
   observeCluster: () => Promise<Observation>,
   work: ClusterWork,
   isFirstGuess = true,
 ): Promise<void> => {
   const state = { wasLocked: false }
-  const better = await withLocks(guess.run, requiredLocks(guess), async () => {
+  const corrected = await withLocks(guess.run, requiredLocks(guess), async () => {
     state.wasLocked = true
     const first = await observeCluster()
     if (lockNames(first) !== lockNames(guess)) return first
@@ -94,15 +94,15 @@ const workLocked = async (
     )
     return undefined
   }).catch(async (error: unknown) => {
-    // If only a port names the cluster, the lock that was refused may be that of another one.
+    // If only a port identifies the cluster, the refused lock may belong to another cluster.
     const { serviceName, peerPort, clientPort } = guess.run.inputs.givenPlaces
     if (state.wasLocked || serviceName !== undefined || (peerPort ?? clientPort) === undefined) throw error
     const unlocked = await observeCluster()
     if (lockNames(unlocked) === lockNames(guess)) throw error
     return unlocked
   })
-  if (better === undefined) return
-  if (isFirstGuess) return workLocked(better, observeCluster, work, false)
+  if (corrected === undefined) return
+  if (isFirstGuess) return runWithLocks(corrected, observeCluster, work, false)
   throw new Failure({
     what: 'the service that runs the members changed during this run',
     state: 'this run changed nothing',
@@ -112,15 +112,15 @@ const workLocked = async (
 
 /** Observes hosts whose members are already located, logs a summary of the observation, and returns it. */
 export const observeHosts = (run: Run, sites: readonly Site[]): Promise<Observed> =>
-  run.part(TITLE, async () => {
+  run.group(TITLE, async () => {
     const observed = await observe(run.inputs.desired, sites)
-    // Found members were described when they were found.
+    // Members that a search found were logged by that search.
     if (!sites.some(({ discovery }) => discovery)) logHosts(run, observed)
     logCluster(run, observed)
     return observed
   })
 
-/** A smaller difference between the clocks of a host and the runner is not worth a line. */
+/** A smaller difference between the clocks of a host and the runner is not logged. */
 const NOTABLE_SKEW_MS = 1000
 
 /** Logs a line for each host. It is debug output if the member runs with its data, and the clock is right. */
@@ -146,20 +146,20 @@ const logCluster = ({ ci, progress }: Run, observed: Observed): void => {
   for (const line of clusterLines(observed)) ci.info(line)
 }
 
-/** Returns a line for each member that told nothing, and one for the cluster. A refusal is an answer. */
+/** Returns a line for each member that is unreachable or denies the login, and one for the cluster. */
 export const clusterLines = ({
   cluster,
   silent = [],
 }: Pick<Observed, 'cluster' | 'silent'>): readonly string[] => {
   const refusing = silent.filter(({ reason }) => authenticationRefusal(reason) !== undefined)
   const unanswered = silent.length > 0 ? 'no cluster answers' : 'no running cluster was found'
-  const without = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered
+  const noCluster = refusing.length > 0 ? 'the cluster denies access to this action' : unanswered
   return [
     ...silent.map(
       (one) =>
         `${one.member}: its etcd ${refusing.includes(one) ? 'refuses the login' : 'does not answer'}: ${one.reason}`,
     ),
-    cluster ? `${clusterNamed(cluster.clusterId)} answers` : without,
+    cluster ? `${clusterNamed(cluster.clusterId)} answers` : noCluster,
   ]
 }
 

@@ -5,20 +5,23 @@ import { loadDeploy } from './lazy.js'
 import { loadExecutors } from './load-executors.js'
 import type { Run } from './run.js'
 
-type Work = (run: Run) => Promise<void>
+type OperationHandler = (run: Run) => Promise<void>
 
-/** Returns work that loads its module when it is called. */
+/** Returns a handler that loads its module when it is called. */
 const lazily =
-  <Name extends string>(load: () => Promise<Readonly<Record<NoInfer<Name>, Work>>>, name: Name): Work =>
+  <Name extends string>(
+    load: () => Promise<Readonly<Record<NoInfer<Name>, OperationHandler>>>,
+    name: Name,
+  ): OperationHandler =>
   async (run) =>
     (await load())[name](run)
 
 const DEPLOY = { plan: lazily(loadDeploy, 'showDeployPlan'), do: lazily(loadDeploy, 'deploy') }
 
-const inBothModes = (work: Work) => ({ plan: work, do: work })
+const inBothModes = (handler: OperationHandler) => ({ plan: handler, do: handler })
 
 /** The function for each operation and mode. Their requirements are in cluster/operations.ts. */
-const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
+const HANDLERS: { readonly [O in Operation]: Readonly<Record<Modes[O], OperationHandler>> } = {
   deploy: DEPLOY,
   health: { do: health },
   status: { do: healthWithoutWaiting },
@@ -36,10 +39,10 @@ const WORK: { readonly [O in Operation]: Readonly<Record<Modes[O], Work>> } = {
 
 /** Runs the requested operation. Throws Failure unless all of it succeeded. */
 export const performOperation = (run: Run, { operation, mode }: OperationAndMode): Promise<void> => {
-  const modes: Readonly<Partial<Record<Mode, Work>>> = WORK[operation]
-  const work = modes[mode]
-  if (work === undefined) throw new Error(`${operation} has no mode ${mode}`)
-  return work(run).catch((error: unknown) => {
+  const modes: Readonly<Partial<Record<Mode, OperationHandler>>> = HANDLERS[operation]
+  const handler = modes[mode]
+  if (handler === undefined) throw new Error(`${operation} has no mode ${mode}`)
+  return handler(run).catch((error: unknown) => {
     throw withChangesOfRun(error, run.progress)
   })
 }

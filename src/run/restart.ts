@@ -1,6 +1,6 @@
 /** The operations `restart` and `reboot`, and their plans. Each has one step. */
 import { readFile } from 'node:fs/promises'
-import { carryOut } from '../apply/carry-out.js'
+import { applyStages } from '../apply/apply-stages.js'
 import type { Observed } from '../cluster/observed.js'
 import type { RestartOperation } from '../cluster/operations.js'
 import { NOTHING_CHANGED } from '../failure.js'
@@ -15,7 +15,7 @@ import { finalChecks } from './deploy/final-checks.js'
 import { newMemberFinder } from './locate/for-changes.js'
 import type { ServiceLock } from './locate/sites.js'
 import { type Observation, withCluster } from './observation.js'
-import { type Run, runFor } from './run.js'
+import { type Run, withDesired } from './run.js'
 import { withLocks } from './sessions.js'
 
 /** Returns the boot ID of this machine, which its containers share; empty if it is not Linux. */
@@ -30,11 +30,11 @@ const withBootFacts = async (
   operation: RestartOperation,
   { run, sites, observed }: Omit<Observation, 'cleanupSites'>,
 ): Promise<Observed> => {
-  const own = await ownBootId()
+  const runnerBootId = await ownBootId()
   const boots = sites.map(async (site) => {
     const paths = pathsNeededToStart(run.inputs.desired, hostOf(observed, { name: site.member }))
     const facts = await readBootFacts(site, operation, paths)
-    return facts.bootId === own ? { ...facts, runsAction: true as const } : facts
+    return facts.bootId === runnerBootId ? { ...facts, runsAction: true as const } : facts
   })
   return { ...observed, boots: await Promise.all(boots) }
 }
@@ -52,40 +52,40 @@ const locksOfOtherEtcds = ({ run, sites, observed }: Observation): readonly Serv
       ),
   )
 
-/** Returns the work of an operation: it plans and, unless only that is asked, does it. Throws Failure. */
+/** Returns the operation's handler, which plans and, unless the run only plans, applies. Throws Failure. */
 const restartOrReboot =
   (operation: RestartOperation) =>
-  (asked: Run): Promise<void> =>
-    withCluster(asked, async (observe) => {
+  (initialRun: Run): Promise<void> =>
+    withCluster(initialRun, async (observe) => {
       const seen = await observe()
       const { sites, cleanupSites } = seen
-      const { observed, plan, target } = await asked.part('Plan', async () => {
+      const { observed, plan, target } = await initialRun.group('Plan', async () => {
         const observed = await withBootFacts(operation, seen)
         return { observed, ...decideNextStep(seen.run, observed) }
       })
       if (target.mode === 'plan') return
-      const run = runFor(seen.run, target)
-      const end = finalChecks(run, { plan, observed, sites })
+      const run = withDesired(seen.run, target)
+      const checks = finalChecks(run, { plan, observed, sites })
       const hosts = { observed, sites, cleanupSites, undone: [], untouched: NOTHING_CHANGED }
-      const find = newMemberFinder(asked, sites)
+      const find = newMemberFinder(initialRun, sites)
       const observeAgain = async () => {
         const { desired, ...found } = await find()
         return {
           desired,
-          observed: await withBootFacts(operation, { ...found, run: runFor(asked, desired) }),
+          observed: await withBootFacts(operation, { ...found, run: withDesired(initialRun, desired) }),
         }
       }
       const context = {
         ...createApplyContext(run, plan, hosts),
-        verify: end.verify,
+        verify: checks.verify,
         operation,
         locks: run.locks,
-        caller: { run: run.place.runUrl, actor: run.place.actor },
+        caller: { run: run.environment.runUrl, actor: run.environment.actor },
         observeAgain,
       }
-      const further = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : []
-      await withLocks(run, further, () => carryOut(operation, plan.stages, context))
-      await end.close()
+      const otherLocks = membersIn(plan.stages, 'reboot').length > 0 ? locksOfOtherEtcds(seen) : []
+      await withLocks(run, otherLocks, () => applyStages(operation, plan.stages, context))
+      await checks.close()
     })
 
 export const restart = restartOrReboot('restart')

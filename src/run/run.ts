@@ -12,9 +12,9 @@ import type { Outcome, RunResults } from '../report/outcome.js'
 import { formatDuration } from '../time/format.js'
 import { type Live, makeActivityReporter, Phases } from '../time/live.js'
 
-/** The surroundings of a run, from the CI system's environment. */
-export interface RunPlace {
-  /** Page of this run; empty if it is not known. */
+/** What the CI system's environment says about a run. */
+export interface RunEnvironment {
+  /** The URL of this run's page; empty if it is unknown. */
   readonly runUrl: string
   readonly actor: string
   readonly agentSocket: string | undefined
@@ -34,7 +34,7 @@ export type Progress = { -readonly [K in keyof RunResults]: RunResults[K] } & {
   begunStages?: readonly Stage[]
   /** The members whose unconfirmed change from an earlier run was rolled back. */
   undone?: readonly string[]
-  /** The checks that were left out on the way. Each later verdict names them. */
+  /** The checks that were skipped so far. Each later verdict lists them. */
   leftOut?: readonly string[]
   /** The attempts of a health check that reached no host. */
   failedConnections?: readonly Attempt[]
@@ -48,9 +48,9 @@ export interface Run {
   readonly inputs: Inputs
   /** The request as the inputs gave it. Discovery and each step replace `inputs.desired`. */
   readonly given: Desired
-  readonly place: RunPlace
+  readonly environment: RunEnvironment
   readonly phases: Phases
-  /** The progress lines of the current part. */
+  /** The progress lines of the current log group. */
   readonly live: Live
   readonly progress: Progress
   /** The locks that the run holds now. */
@@ -58,24 +58,24 @@ export interface Run {
   readonly startedAt: Date
   /** Aborted when the run is cancelled; its reason is a Failure. */
   readonly signal: AbortSignal
-  /** Ends the run like a cancel. The current member is finished or reverted, and no other is begun. */
+  /** Ends the run like a cancel. The current member is finished or rolled back, and no other is begun. */
   abort(reason: Failure): void
-  /** Keeps a secret that the run itself made (a member's key) out of everything it prints from now on. */
+  /** Masks a secret that the run generated, such as a member's key, in everything it prints from now on. */
   keepSecret(secret: string): void
   /**
-   * Runs and times one part of the work as a group of the log. Its title appears with its first line, or at
-   * once if it `changesHosts`: the log of a killed run must show what was begun. Rejects after a cancel.
+   * Runs and times `work` in a log group. The title appears with the group's first line, or at once if the
+   * work `changesHosts`: the log of a killed run must show what was begun. Rejects after a cancel.
    */
-  part<T>(title: string, work: () => Promise<T>, changesHosts?: boolean): Promise<T>
+  group<T>(title: string, work: () => Promise<T>, changesHosts?: boolean): Promise<T>
 }
 
 /** The part of a run that finding the members needs. */
 export type DiscoveryContext = Pick<Run, 'inputs'> & { readonly ci: Pick<Ci, 'warning'> }
 
-export interface NewRun {
+export interface RunOptions {
   readonly ci: Ci
   readonly inputs: Inputs
-  readonly place: RunPlace
+  readonly environment: RunEnvironment
   readonly startedAt: Date
   readonly signal: AbortSignal
   readonly abort: (reason: Failure) => void
@@ -88,13 +88,21 @@ const NO_RESULTS: RunResults = { changed: false, commitLatencies: [] }
 const withoutRoutineLines = (ci: Ci): Ci =>
   ci.debugging ? ci : { ...ci, info: () => undefined, group: (_, work) => work() }
 
-export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }: NewRun): Run => {
-  // `status` has its table to say what it found.
+export const newRun = ({
+  ci: log,
+  inputs,
+  environment,
+  startedAt,
+  signal,
+  abort,
+  keepSecret,
+}: RunOptions): Run => {
+  // `status` prints only its table.
   const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log
   const phases = new Phases()
   const progress: Progress = { ...NO_RESULTS, at: 'before its first part' }
   const live = makeActivityReporter((text, ms) => ci.progress(`${text} (${formatDuration(ms)} so far)`, ms))
-  const reach = (at: string): void => {
+  const setPosition = (at: string): void => {
     progress.at = at
     ci.state(STATE.at, at)
   }
@@ -102,7 +110,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
     ci,
     inputs,
     given: inputs.desired,
-    place,
+    environment,
     phases,
     live,
     startedAt,
@@ -111,9 +119,9 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
     abort,
     progress,
     locks: new Set(),
-    part: async (title, work, changesHosts) => {
+    group: async (title, work, changesHosts) => {
       signal.throwIfAborted()
-      reach(`during "${title}"`)
+      setPosition(`during "${title}"`)
       const result = await ci.group(title, () => {
         if (changesHosts) ci.showHeading?.()
         return phases.time(
@@ -122,7 +130,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
           (ms) => ci.debug(`took ${formatDuration(ms)}`),
         )
       })
-      reach(`after "${title}"`)
+      setPosition(`after "${title}"`)
       return result
     },
   }
@@ -132,7 +140,7 @@ export const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepS
  * Returns the same run with another `Desired` in its inputs, such as the target of a step. Both share their
  * progress.
  */
-export const runFor = <R extends DiscoveryContext>(run: R, desired: Desired): R => ({
+export const withDesired = <R extends DiscoveryContext>(run: R, desired: Desired): R => ({
   ...run,
   inputs: { ...run.inputs, desired },
 })
@@ -141,7 +149,7 @@ export interface RunEnd {
   /** Absent if not even the inputs could be read. */
   readonly run: Run | undefined
   readonly startedAt: Date
-  readonly place: RunPlace
+  readonly environment: RunEnvironment
   /** The error that ended the run; undefined if it succeeded. */
   readonly failure: unknown
   readonly cancelled: boolean
@@ -159,10 +167,10 @@ const targetsOf = ({ members, endpoints }: Desired): Outcome['targets'] =>
     : members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl }))
 
 /** Collects the results of a run for the renderers. */
-export const outcomeOf = ({
+export const buildOutcome = ({
   run,
   startedAt,
-  place,
+  environment,
   failure,
   cancelled,
   warnings,
@@ -182,5 +190,5 @@ export const outcomeOf = ({
   timings: run?.phases.done ?? [],
   warnings,
   startedAt: startedAt.toISOString(),
-  runUrl: place.runUrl,
+  runUrl: environment.runUrl,
 })

@@ -20,23 +20,23 @@ import {
 } from '../runner/etcdctl.js'
 import { withSecretFile } from '../runner/files.js'
 import { endpointTls } from './certificates/client-tls.js'
-import { noteCertificateDays, warnOfClientCertificate } from './certificates/expiry.js'
+import { recordCertificateExpiry, warnOfClientCertificate } from './certificates/expiry.js'
 import { certificateAtEndpoint } from './certificates/served.js'
-import { PUBLIC_FOLDER } from './ending/clean-up.js'
+import { PUBLIC_DIR_PREFIX } from './ending/clean-up.js'
 import { obtainRelease } from './release-archive.js'
 import type { Run } from './run.js'
 
 export interface RunnerTools {
   /** Runs etcdctl with the client certificate and the login of the inputs. */
   readonly etcdctl: RunEtcdctl
-  /** Likewise, with another login. */
+  /** Runs etcdctl with another login. */
   readonly etcdctlAs: (login: EtcdLogin) => RunEtcdctl
-  /** Likewise, with a user's words and the streams of this process. Returns the exit status. */
-  readonly attach: (words: readonly string[]) => Promise<number>
+  /** Runs etcdctl with the user's arguments and this process's streams. Returns the exit status. */
+  readonly attach: (args: readonly string[]) => Promise<number>
   /** A client for each endpoint, whose answers do not depend on the release of etcdctl. */
   readonly clients: ReadonlyMap<string, TokenClient>
   /** A private temporary directory, which is removed after the work. */
-  readonly folder: string
+  readonly tempDir: string
   /** The chain that each endpoint serves, with `ca-cert` in place of its unknown CA file. Never rejects. */
   readonly served: Promise<readonly MemberPems[]>
 }
@@ -47,12 +47,12 @@ export interface RunnerTools {
  */
 export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) => Promise<T>): Promise<T> => {
   const { desired, secrets } = run.inputs
-  const program = await findTool(run, 'etcdctl')
-  await mkdir(run.place.tempDir, { recursive: true })
-  const folder = await mkdtemp(join(run.place.tempDir, PUBLIC_FOLDER))
+  const binary = await findTool(run, 'etcdctl')
+  await mkdir(run.environment.tempDir, { recursive: true })
+  const tempDir = await mkdtemp(join(run.environment.tempDir, PUBLIC_DIR_PREFIX))
   try {
-    const caFile = join(folder, 'ca.pem')
-    const certFile = join(folder, 'client.pem')
+    const caFile = join(tempDir, 'ca.pem')
+    const certFile = join(tempDir, 'client.pem')
     await writeFile(caFile, desired.certificates.caPem)
     await writeFile(certFile, secrets.clientCert)
     warnOfClientCertificate(run)
@@ -66,25 +66,25 @@ export const withRunnerTools = async <T>(run: Run, work: (tools: RunnerTools) =>
     )
     const user = etcdLoginOf(run.inputs)
     const clients = new Map(desired.endpoints.map((url) => [url, tokenClient(url, client, user)]))
-    return await withSecretFile(secrets.clientKey, run.place.tempDir, (keyFile) => {
+    return await withSecretFile(secrets.clientKey, run.environment.tempDir, (keyFile) => {
       const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile }
       const etcdctlAs =
         (login: EtcdLogin | undefined): RunEtcdctl =>
-        ([, ...words], timeoutMs) =>
-          runEtcdctlHere(withClientFiles([program, ...words], files), timeoutMs, login)
-      const attach: RunnerTools['attach'] = (words) =>
-        attachEtcdctlHere(withClientFiles([program, ...words], files), user, run.signal)
-      return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, folder, served })
-    }).finally(async () => noteCertificateDays(run, await served))
+        ([, ...args], timeoutMs) =>
+          runEtcdctlHere(withClientFiles([binary, ...args], files), timeoutMs, login)
+      const attach: RunnerTools['attach'] = (args) =>
+        attachEtcdctlHere(withClientFiles([binary, ...args], files), user, run.signal)
+      return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, served })
+    }).finally(async () => recordCertificateExpiry(run, await served))
   } finally {
-    await rm(folder, { recursive: true, force: true })
+    await rm(tempDir, { recursive: true, force: true })
   }
 }
 
 /** Returns the binary that reads snapshot files: etcdutl, or etcdctl with `version` 3.4. Throws Failure. */
 export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
-  const program = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED))
-  return ([, ...words], timeoutMs) => runEtcdctlHere([program, ...words], timeoutMs)
+  const binary = await findTool(run, snapshotTool(run.inputs.desired.release.version || RECOMMENDED))
+  return ([, ...args], timeoutMs) => runEtcdctlHere([binary, ...args], timeoutMs)
 }
 
 /**
@@ -92,7 +92,7 @@ export const findSnapshotReader = async (run: Run): Promise<RunEtcdctl> => {
  * Failure.
  */
 const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
-  run.part(`Find ${tool}`, async () => {
+  run.group(`Find ${tool}`, async () => {
     const path = process.env['PATH']
     await requireTools(['timeout'], path)
     const found = await programOnPath(tool, path)
@@ -107,7 +107,7 @@ const findTool = (run: Run, tool: EtcdTool): Promise<string> =>
     run.ci.info(`${why}: using the one from etcd ${version}`)
     const arch = archOfMachine(MACHINES[process.arch] ?? process.arch, 'this machine')
     const archive = await obtainRelease(run, { version, arch, isForTools: true })
-    return etcdctlFromArchive(archive, run.place.cacheDir, tool)
+    return etcdctlFromArchive(archive, run.environment.cacheDir, tool)
   })
 
 /** The `uname -m` name of each Node architecture. */

@@ -15,22 +15,25 @@ import { withCancellation, withTranscript } from '../ssh/wrappers.js'
 import { count } from '../text.js'
 import { type OwnReason, untilAborted } from '../time/abort.js'
 import { withFailureExplained } from './ending/why-it-failed.js'
-import { closeSessions, untilAnyHostAnswers, waitingForHosts } from './first-connection.js'
+import { closeSessions, untilAnyHostAnswers, retryingOpener } from './first-connection.js'
 import type { Logins } from './health/host-routes.js'
 import { findMembers } from './locate/for-queries.js'
-import { type ServiceLock, overSessions, locksOf, withEtcdLogin } from './locate/sites.js'
+import { type ServiceLock, overSessions, locksToTake, withEtcdLogin } from './locate/sites.js'
 import { unitQuery } from './locate/units.js'
 import { explainUnfinishedRestore } from './restore/unfinished.js'
-import { type Run, runFor } from './run.js'
+import { type Run, withDesired } from './run.js'
 
 /**
  * Work with a session to each host, in the order of `hosts`. `sessions` start no command after a cancel.
- * `cleanupSessions` are the same connections without that limit, for work that must be finished or reverted.
+ * `cleanupSessions` are the same connections without that limit, to finish or roll back work in progress.
  */
-type Work<T> = (sessions: readonly EtcdSession[], cleanupSessions: readonly EtcdSession[]) => Promise<T>
+type SessionWork<T> = (
+  sessions: readonly EtcdSession[],
+  cleanupSessions: readonly EtcdSession[],
+) => Promise<T>
 
 /** `logins` is given if the operation can do without some hosts. */
-type WorkOnReachable<T> = (...args: [...Parameters<Work<T>>, logins?: Logins]) => Promise<T>
+type WorkOnReachable<T> = (...args: [...Parameters<SessionWork<T>>, logins?: Logins]) => Promise<T>
 
 type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
 
@@ -38,10 +41,10 @@ type WorkWithoutRoot<T> = (logins: Logins) => Promise<T>
  * Opens a session to every host, does `work` with them and closes them whatever happens. Throws Failure if a
  * host cannot be reached.
  */
-export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
+export const withSessions = async <T>(run: Run, work: SessionWork<T>): Promise<T> => {
   const members = stayingAndLeavingMembers(run.inputs.desired)
   const sessions = await connectToHosts(run, async (options) => {
-    const opened = await waitingForHosts(run, members, options, 'all')()
+    const opened = await retryingOpener(run, members, options, 'all')()
     if (opened.failures.length === 0) return opened.sessions
     await closeSessions(opened.sessions)
     const { operation } = run.inputs.desired
@@ -60,7 +63,7 @@ export const withSessions = async <T>(run: Run, work: Work<T>): Promise<T> => {
 
 const LEAVE_OUT = 'leave it out of hosts and list its member in gone-members'
 
-/** How an operation that needs all hosts gets by without one. */
+/** The advice for a lost host, for each operation that needs all hosts. */
 const IF_HOST_IS_LOST: Partial<Record<Operation, string>> = {
   deploy: 'replace or remove its member: see docs/members.md#replace-a-member',
   restore: `${LEAVE_OUT}; if that leaves an even number of hosts, add a blank one or set allow-even-members`,
@@ -76,8 +79,9 @@ const withMoreAdvice = (failure: unknown, advice: readonly (string | false | und
     : failure
 
 /**
- * Runs `work` with the hosts on which the login becomes root. Warns about the others, and fails if there is
- * none, unless `withoutRoot` is given: that then gets the sessions that can only forward connections.
+ * Runs `work` with the hosts on which the login can become root, and warns about the others. If there is no
+ * such host, runs `withoutRoot` with sessions that can only forward connections, or fails if that is not
+ * given.
  */
 export const withReachable = async <T>(
   run: Run,
@@ -87,7 +91,7 @@ export const withReachable = async <T>(
   const { members, operation } = run.inputs.desired
   let failures: Logins['failures'] = new Map()
   const sessions = await connectToHosts(run, async (options) => {
-    const open = waitingForHosts(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any')
+    const open = retryingOpener(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any')
     const opened = await untilAnyHostAnswers(run, open)
     const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name))
     failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]))
@@ -111,18 +115,18 @@ export const withReachable = async <T>(
 
 const isRootSession = ({ whyNotRoot }: HostSession): boolean => whyNotRoot === undefined
 
-/** Warns of the hosts on which sudo records the streams of commands, unless no secret passes there. */
+/** Warns of hosts on which sudo logs the input or output of commands, unless this run sends no secrets. */
 const warnOfSudoLogs = ({ ci, inputs }: Run, sessions: readonly HostSession[]): void => {
   if (['health', 'status', 'snapshots'].includes(inputs.desired.operation) && !inputs.desired.etcdUser) return
   const recording = stayingAndLeavingMembers(inputs.desired).flatMap(({ name, ssh: { user } }) => {
     const streams = sessions.find(({ member }) => member === name)?.sudoRecords
     return streams ? { name, user, streams } : []
   })
-  for (const alike of groupBy(recording, ({ user, streams }) => [user, ...streams].join())) {
-    const { user, streams } = alike[0]!
+  for (const hosts of groupBy(recording, ({ user, streams }) => [user, ...streams].join())) {
+    const { user, streams } = hosts[0]!
     ci.warning(
       sudoLogWarning(
-        alike.map(({ name }) => name),
+        hosts.map(({ name }) => name),
         user,
         streams,
         inputs.secrets.sudoPassword !== '',
@@ -139,7 +143,7 @@ const connectToHosts = (
   run: Run,
   open: (options: OpenOptions) => Promise<HostSession[]>,
 ): Promise<HostSession[]> =>
-  run.part(
+  run.group(
     `Connect to ${count(stayingAndLeavingMembers(run.inputs.desired).length, 'host')} over SSH`,
     async () => {
       const opening = openSessionsWithDebugLog(run, open)
@@ -174,7 +178,7 @@ const openSessionsWithDebugLog = async (
 }
 
 /** Runs `work` with cancellable sessions, and the plain ones for cleanup. Always closes the sessions. */
-const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Work<T>): Promise<T> => {
+const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: SessionWork<T>): Promise<T> => {
   const sessions = withEtcdLogin(opened, run.inputs)
   try {
     return await work(
@@ -190,12 +194,16 @@ const useAndClose = async <T>(run: Run, opened: readonly HostSession[], work: Wo
   }
 }
 
-const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, place }: Run): OpenOptions => ({
+const sshOptions = ({
+  ci,
+  inputs: { desired, secrets, commands, keyring },
+  environment,
+}: Run): OpenOptions => ({
   auth: {
     privateKey: secrets.sshPrivateKey,
     passphrase: secrets.sshPassphrase,
     certificate: secrets.sshCertificate,
-    agentSocket: place.agentSocket,
+    agentSocket: environment.agentSocket,
     keyring,
   },
   sudoLogins: createSudoLogins(secrets.sudoPassword),
@@ -247,8 +255,8 @@ export const withLocks = async <T>(
 const newRunLock = (run: Run, wanted: ServiceLock): RunLock & { release(): void } => {
   const { session, serviceName } = wanted
   const info = {
-    run: run.place.runUrl || 'a run from a command line',
-    actor: run.place.actor,
+    run: run.environment.runUrl || 'a run from a command line',
+    actor: run.environment.actor,
     since: run.startedAt.toISOString(),
     operation: run.given.operation,
   }
@@ -297,31 +305,33 @@ type HostWork = (
 ) => Promise<void>
 
 /**
- * Connects to the hosts, finds their members, and runs `work` with their sites. Except in a plan, holds any
- * locks that the operation needs, and explains a failure. A failure may name an unfinished restore.
- * `withoutRoot` runs instead if the login becomes root on no host.
+ * Connects to the hosts, locates their members, and runs `work` with their sites. Except in a plan, holds any
+ * locks that the operation needs, and adds the likely cause to a failure, such as an unfinished restore.
+ * `withoutRoot` runs instead if the login cannot become root on any host.
  */
 export const withLocatedMembers = (
-  asked: Run,
+  initialRun: Run,
   work: HostWork,
   withoutRoot?: WorkWithoutRoot<void>,
 ): Promise<void> => {
-  const { operation, mode } = asked.inputs.desired
+  const { operation, mode } = initialRun.inputs.desired
   const { hosts, locks } = OPERATIONS[operation]
   const findAndWork: WorkOnReachable<void> = async (opened, openedForCleanup, logins) => {
-    const located = await findMembers(asked, opened).catch(async (error: unknown) => {
+    const located = await findMembers(initialRun, opened).catch(async (error: unknown) => {
       // Any failure of `health` is explained below.
-      throw isHealthCheck(operation) ? error : await explainUnfinishedRestore(asked, opened, error)
+      throw isHealthCheck(operation) ? error : await explainUnfinishedRestore(initialRun, opened, error)
     })
-    const [run, { sites }] = [runFor(asked, located.desired), located]
+    const [run, { sites }] = [withDesired(initialRun, located.desired), located]
     const doWork = (): Promise<void> => work(run, sites, overSessions(sites, openedForCleanup), logins)
     if (mode === 'plan') return doWork()
     const explainedWork = (): Promise<void> => withFailureExplained(run, sites, doWork)
-    return locks ? withLocks(run, locksOf(located), explainedWork) : explainedWork()
+    return locks ? withLocks(run, locksToTake(located), explainedWork) : explainedWork()
   }
   const explained: WorkOnReachable<void> = (opened, ...rest) =>
     findAndWork(opened, ...rest).catch(async (error: unknown) => {
-      throw isHealthCheck(operation) ? await explainUnfinishedRestore(asked, opened, error) : error
+      throw isHealthCheck(operation) ? await explainUnfinishedRestore(initialRun, opened, error) : error
     })
-  return hosts === 'all' ? withSessions(asked, explained) : withReachable(asked, explained, withoutRoot)
+  return hosts === 'all'
+    ? withSessions(initialRun, explained)
+    : withReachable(initialRun, explained, withoutRoot)
 }

@@ -12,7 +12,7 @@ import { detectPlace } from '../place.js'
 import { layOutError } from '../report/error-layout.js'
 import { makeSecretRegistry } from '../report/redact.js'
 import { runUsersEtcdctl } from '../run/etcdctl.js'
-import { type NewRun, newRun } from '../run/run.js'
+import { type RunOptions, newRun } from '../run/run.js'
 import { waitAtMost } from '../time/abort.js'
 import { type KeyReading, readWithFoundKeys } from './found-inputs.js'
 
@@ -65,7 +65,7 @@ export const etcdctlCommand = async (commandLine: CommandLine): Promise<void> =>
 /** Reads the inputs as `status` does, and returns etcdctl's exit status. Throws Failure. */
 const connectAndRun = async (
   commandLine: CommandLine,
-  around: Pick<NewRun, 'ci' | 'signal' | 'abort' | 'keepSecret'>,
+  around: Pick<RunOptions, 'ci' | 'signal' | 'abort' | 'keepSecret'>,
 ): Promise<number> => {
   const { env } = process
   const { ci, keepSecret } = around
@@ -89,6 +89,6 @@ const connectAndRun = async (
     ? await readWithFoundKeys({ ...around, source, parse })
     : { inputs: parse(source, undefined), log: ci }
   for (const warning of inputs.warnings) ci.warning(warning)
-  const run = newRun({ ...around, ci: log, inputs, place: detectPlace('command-line', env), startedAt })
+  const run = newRun({ ...around, ci: log, inputs, environment: detectPlace('command-line', env), startedAt })
   return runUsersEtcdctl(run, call, process)
 }

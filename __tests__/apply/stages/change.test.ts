@@ -6,7 +6,7 @@ import type { TLSSocket } from 'node:tls'
 import { afterEach, beforeAll, describe, expect, it } from 'vitest'
 import type { CertificatePair } from '../../../src/apply/context.js'
 import {
-  caInForce,
+  peerCaLookup,
   correctHosts,
   newCertificateCheck,
   pruneOldReleases,
@@ -81,7 +81,7 @@ const prove = async ({
     caOf: (name) => (name === 'second' ? caOfSecond : certificates.ca),
     say: () => undefined,
   })
-  await proof('first', { beside: ['second'], serves: false })
+  await proof('first', { peers: ['second'], serves: false })
 }
 
 describe('the verification of a new certificate', () => {
@@ -114,7 +114,7 @@ it('the CA in effect is the requested one for updated members, and the observed 
     ...host,
     ...w.files({ ca: w.publicFile(found(host.member)) })(host),
   }))
-  const caOf = caInForce({ desired: w.desired, observed: { hosts } }, [third, first])
+  const caOf = peerCaLookup({ desired: w.desired, observed: { hosts } }, [third, first])
   const asked = w.desired.certificates.caPem
   expect([first, second, third].map(caOf)).toEqual([asked, found(second), asked])
 })

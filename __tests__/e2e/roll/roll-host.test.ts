@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
 import type { Lab } from '../../../lab/lab.js'
-import type { ClusterDriver } from '../../../src/engine/port.js'
+import type { ClusterDriver } from '../../../src/engine/driver.js'
 import { exitReasonInJournal } from '../../../src/etcd/exit-reason.js'
 import { stageNext } from '../../../src/host/roll.js'
 import { lastStartJournal } from '../../../src/host/service.js'
@@ -147,7 +147,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     await untilServing([VERSION, OLD, OLD], 4000)
     expect(await world.disarm(name(1))).toBe('confirmed')
     expect(await world.disarm(name(1))).toBe('confirmed')
-    await expect(world.revert(name(1))).rejects.toThrow(/it was already confirmed/)
+    await expect(world.rollBack(name(1))).rejects.toThrow(/it was already confirmed/)
     await expect.poll(() => traces(1), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(1, 'journalctl -q -t etcd-deploy -o cat')).toContain(
       `${name(1)}: ${OLD} -> ${VERSION}: restarting service=etcd run=https://ci.test/run/7 actor=octocat`,
@@ -212,13 +212,13 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     await world.swap(name(2))
     await world.restart(name(2))
     await untilServing([first, VERSION, OLD], 10_000)
-    await world.revert(name(2))
+    await world.rollBack(name(2))
     const after = (await world.observe()).members[1]
     expect(['activating', 'active']).toContain(after?.activeState)
     expect([undefined, OLD]).toContain(after?.status?.version)
     await untilServing([first, OLD, OLD], 10_000)
     const { mainPid } = (await world.observe()).members[1]!
-    await world.revert(name(2))
+    await world.rollBack(name(2))
     expect((await world.observe()).members[1]?.mainPid).toBe(mainPid)
 
     await stage(2)
@@ -226,7 +226,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     await world.swap(name(2))
     await world.restart(name(2))
     await sleep(900)
-    await Promise.all([world.revert(name(2)), world.revert(name(2))])
+    await Promise.all([world.rollBack(name(2)), world.rollBack(name(2))])
     await untilServing([first, OLD, OLD], 10_000)
     await expect.poll(() => traces(2), { timeout: 5000 }).toBe('outcome\n')
     expect(await lab.on(2, `journalctl -q -t etcd-deploy -o cat | grep -c 'was not confirmed'`)).toBe('2\n')
@@ -237,7 +237,7 @@ describe('the steps of a rolling change, run over SSH on real hosts', () => {
     const { mainPid } = (await world.observe()).members[2]!
     await world.arm(name(3), 60)
     await world.swap(name(3))
-    await world.revert(name(3))
+    await world.rollBack(name(3))
     expect((await world.observe()).members[2]?.mainPid).toBe(mainPid)
     expect(await lab.on(3, 'readlink /opt/kube/bin/etcd')).toContain(OLD)
   })

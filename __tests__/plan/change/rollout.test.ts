@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { leftoversTask, rollTask } from '../../../src/apply/tasks.js'
+import { unconfirmedChangesTask, rollingRestartTask } from '../../../src/apply/tasks.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { makePlan, planRun } from '../../../src/plan/make-plan.js'
@@ -174,14 +174,14 @@ describe('a stopped member in a deploy with stop-after', () => {
 })
 
 describe('the rolling restart of a deploy with stop-after', () => {
-  const taskFor = (build: typeof rollTask, observed: Observed, asked: Desired) => {
+  const taskFor = (build: typeof rollingRestartTask, observed: Observed, asked: Desired) => {
     const { plan, target } = planRun(asked, observed, NOW)
     const { members, minorUpgrade } = build({ desired: target, observed, plan: readyOf(plan) })
     return { minorUpgrade, members: members.map(({ version, roll }) => [version, roll]) }
   }
 
   it('expects held-back members on their old version, and can still be rolled back', () =>
-    expect(taskFor(rollTask, running(NEW, OLD, OLD), asking(2))).toEqual({
+    expect(taskFor(rollingRestartTask, running(NEW, OLD, OLD), asking(2))).toEqual({
       minorUpgrade: false,
       members: [
         [NEW, false],
@@ -191,17 +191,21 @@ describe('the rolling restart of a deploy with stop-after', () => {
     }))
 
   it('is an irreversible minor upgrade once it includes the last member', () =>
-    expect(taskFor(rollTask, running(NEW, NEW, OLD), asking(3)).minorUpgrade).toBe(true))
+    expect(taskFor(rollingRestartTask, running(NEW, NEW, OLD), asking(3)).minorUpgrade).toBe(true))
 
   it('rolls back the files that an interrupted run has left on a held-back member', () => {
     const swapped: Change = (host) => ({ binaries: runs(NEW)(host).binaries!, unconfirmed: true })
-    const { members } = taskFor(leftoversTask, runningWith([NEW, NEW, OLD], 2, swapped), asking(2))
+    const { members } = taskFor(unconfirmedChangesTask, runningWith([NEW, NEW, OLD], 2, swapped), asking(2))
     expect(members[2]).toEqual([OLD, true])
   })
 
   it('keeps the version of each member if version is not set', () =>
     expect(
-      taskFor(rollTask, running(NEW, OLD, OLD), asking(undefined, '', withArgs('max-txn-ops', '256'))),
+      taskFor(
+        rollingRestartTask,
+        running(NEW, OLD, OLD),
+        asking(undefined, '', withArgs('max-txn-ops', '256')),
+      ),
     ).toEqual({
       minorUpgrade: false,
       members: [

@@ -8,7 +8,7 @@ import { makePlan } from '../../../src/plan/make-plan.js'
 import { type Plan, aboutMembers } from '../../../src/plan/plan.js'
 import { refusalOfWrites } from '../../../src/plan/restore/keys.js'
 import { planResumedRestore } from '../../../src/plan/restore/resume.js'
-import { mustBeWithoutAlarms } from '../../../src/run/deploy/requirements.js'
+import { requireNoAlarms } from '../../../src/run/deploy/requirements.js'
 import { stagesOf } from '../acts.js'
 import { type Change, changed, cluster, service } from '../change/worlds.js'
 import { expectWording } from '../findings.js'
@@ -104,7 +104,7 @@ describe.each(Object.keys(WORK) as UnfinishedWork[])(
         const alarmed = { ...observed, cluster: full }
         const stages = stagesOf(decide(asking('deploy', '', inputs), alarmed)!)
         expect(stages[0]?.kind).toBe(stage)
-        expect(() => mustBeWithoutAlarms(alarmed, { stages })).not.toThrow()
+        expect(() => requireNoAlarms(alarmed, { stages })).not.toThrow()
       })
 
     it.each(ALL.filter((one) => !refusedBy.includes(one)))('does not block the %s operation', (operation) => {

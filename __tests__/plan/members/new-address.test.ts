@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { rollTask } from '../../../src/apply/tasks.js'
+import { rollingRestartTask } from '../../../src/apply/tasks.js'
 import type { Member } from '../../../src/cluster/member.js'
 import type { HostObserved } from '../../../src/cluster/observed-host.js'
 import type { Observed, OfflineData } from '../../../src/cluster/observed.js'
@@ -141,7 +141,7 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     // The unit keeps the cluster's token, although the inputs set none.
     expect(readyOf(plan).units[0]?.settled).toContain('--initial-cluster-token=etcd-cluster-0')
     const at = { desired: { ...w.desired, members }, observed: seen, plan: readyOf(plan) }
-    expect(rollTask(at).members[0]?.moves).toEqual({
+    expect(rollingRestartTask(at).members[0]?.moves).toEqual({
       id: rows[0]!.id,
       from: was.peerUrl,
       to: members[0]!.peerUrl,
@@ -152,7 +152,7 @@ describe('a stopped member with a new address, in a cluster that has no quorum w
     const members = w.members.slice(0, 1)
     const seen = w.world([stopped(dataOf(0))(old(w.members[0]!))], { offlineData: [offlineData(0, members)] })
     const plan = readyOf(planOf(seen, { ...covering, members }))
-    const [first] = rollTask({ desired: { ...w.desired, members }, observed: seen, plan }).members
+    const [first] = rollingRestartTask({ desired: { ...w.desired, members }, observed: seen, plan }).members
     expect(first?.moves).toMatchObject({ id: rows[0]!.id, to: members[0]!.peerUrl })
   })
 

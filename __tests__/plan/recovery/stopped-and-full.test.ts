@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { ClusterObserved, Observed } from '../../../src/cluster/observed.js'
 import { makePlan } from '../../../src/plan/make-plan.js'
-import { mustBeWithoutAlarms } from '../../../src/run/deploy/requirements.js'
+import { requireNoAlarms } from '../../../src/run/deploy/requirements.js'
 import { findingsOf, readyOf, stagesOf } from '../acts.js'
 import { type Change, changed, cluster, down, runs, statuses } from '../change/worlds.js'
 import { mentioning } from '../findings.js'
@@ -37,7 +37,7 @@ describe.each([
   it('is started by a deploy, which warns about any remaining alarm', () => {
     const plan = readyOf(planOf(observed))
     expect(stagesOf(plan)).toMatchObject([{ kind: 'start', items: [{ member: two }] }])
-    expect(() => mustBeWithoutAlarms(observed, plan)).not.toThrow()
+    expect(() => requireNoAlarms(observed, plan)).not.toThrow()
     expect(plan.warnings?.filter((text) => text.includes('NOSPACE')) ?? []).toHaveLength(
       observed.cluster?.alarms?.length ?? 0,
     )

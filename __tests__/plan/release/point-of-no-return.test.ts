@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { rollTask } from '../../../src/apply/tasks.js'
+import { rollingRestartTask } from '../../../src/apply/tasks.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
 import { describeStateBeforeStep } from '../../../src/plan/blocked.js'
@@ -207,7 +207,7 @@ it('the first rollback tolerates the lost member, and expects the other one on t
   const asked = asking('3.5.33', WITH_DOWNTIME)
   const observed = await paused(asked, ['3.6.14', '3.6.14', LOST], '3.5.0')
   const { plan, target } = planRun(asked, observed, NOW)
-  expect(rollTask({ desired: target, observed, plan: readyOf(plan) })).toMatchObject({
+  expect(rollingRestartTask({ desired: target, observed, plan: readyOf(plan) })).toMatchObject({
     leftOut: [observed.cluster.members[2]!.id],
     members: [
       { version: '3.5.33', roll: true },

@@ -1,7 +1,7 @@
 import { makePlan } from '../../../src/plan/make-plan.js'
 import type { Plan, ReadyPlan } from '../../../src/plan/plan.js'
 import { membersIn, type StageKind } from '../../../src/plan/stage.js'
-import { mustBeWithoutAlarms } from '../../../src/run/deploy/requirements.js'
+import { requireNoAlarms } from '../../../src/run/deploy/requirements.js'
 import * as w from '../world.js'
 import { members } from './hosts.js'
 import { type Hosts, worldOf } from './worlds.js'
@@ -46,7 +46,7 @@ const ask = (states: Hosts, alarm: boolean): Answer => {
     const { desired, observed } = worldOf(now, alarm)
     const plan = makePlan(desired, observed, { now: w.now })
     if (plan.kind === 'blocked') return { plans, stops: plan.summary, blocked: plan }
-    if (plan.stages.length === 0) return { plans, ...whyUnhealthy(() => mustBeWithoutAlarms(observed, plan)) }
+    if (plan.stages.length === 0) return { plans, ...whyUnhealthy(() => requireNoAlarms(observed, plan)) }
     plans.push(plan)
   }
   throw new Error(`no end with ${states.join(', ')}: ${plans.map(({ summary }) => summary).join('; ')}`)

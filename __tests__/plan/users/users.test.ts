@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { callsOfChange } from '../../../src/apply/stages/users.js'
+import { callsForUserChange } from '../../../src/apply/stages/users.js'
 import type { UserSeen, UsersSeen } from '../../../src/cluster/auth/users.js'
 import type { Desired } from '../../../src/cluster/desired.js'
 import type { Observed } from '../../../src/cluster/observed.js'
@@ -37,7 +37,7 @@ const workOf = (plan: Plan): readonly string[] =>
   allStages(readyOf(plan)).flatMap((stage) =>
     stage.kind === 'users'
       ? stage.items.flatMap((item) =>
-          callsOfChange(item, 'x').map(({ words }) => words.filter((word) => word !== '--').join(' ')),
+          callsForUserChange(item, 'x').map(({ words }) => words.filter((word) => word !== '--').join(' ')),
         )
       : stage.kind === 'verify'
         ? []

@@ -1,6 +1,6 @@
 import { tlsFilePaths, unitPath } from '../../cluster/paths.js'
 import { BOOTSTRAPPED_ENTRY } from '../../cluster/roll/history.js'
-import { thenRunAgain } from '../../engine/stop.js'
+import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { Failure, errorSentence, stepIn } from '../../failure.js'
 import { retireRemovedMember } from '../../host/data.js'
 import {
@@ -57,13 +57,13 @@ export const startNewCluster = async (
   }
   const [first] = [...starting].sort(byPeerUrl)
   const firstStart = first && start(first, starting.length > 1)
-  const work = async (host: HostContext): Promise<void> => {
+  const startInOrder = async (host: HostContext): Promise<void> => {
     if (host === first) return firstStart
     // The others start even if the first one fails. The next run then has only one host to repair.
     await firstStart?.catch(() => undefined)
     await start(host)
   }
-  await onAllHosts(starting, 'members that were started are left as they are', work, signal)
+  await onAllHosts(starting, 'members that were started are left as they are', startInOrder, signal)
 }
 
 /** Orders hosts as etcd orders the peers that it asks: by the bytes of their URLs. */
@@ -108,25 +108,25 @@ export const requireWalOnceActive = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { say, signal } = context
-  const guarding: Promise<void>[] = []
-  const guardOne = ({ member, site, unit }: HostContext): void => {
+  const unitWrites: Promise<void>[] = []
+  const requireWal = ({ member, site, unit }: HostContext): void => {
     const guarded = putUnit(site, unit().settled)
     // The error is logged at once, because the run may go on to fail with another member's error.
     guarded.catch((error: unknown) =>
       say(`${member.name}: its unit does not yet check that the data exists: ${errorSentence(error)}`),
     )
-    guarding.push(guarded)
+    unitWrites.push(guarded)
   }
   try {
     const hosts = hostsOfItems(context, items)
-    await waitUntilActive({ ...context, hosts }, guardOne)
+    await waitUntilActive({ ...context, hosts }, requireWal)
   } catch (error) {
-    await Promise.allSettled(guarding)
+    await Promise.allSettled(unitWrites)
     if (error === signal.reason || !(error instanceof Failure)) throw withState(error, `the ${STARTED}`)
     const step = stepIn(error.facts)
     throw error.withState(`the other ${STARTED}`).withFacts(step ? thenRunAgain(step) : {})
   }
-  await awaitAll(guarding, { signal }).catch((error: unknown) => {
+  await awaitAll(unitWrites, { signal }).catch((error: unknown) => {
     throw withState(error, `the ${STARTED}`)
   })
 }
@@ -134,28 +134,28 @@ export const requireWalOnceActive = async (
 const NOTHING_STARTED = 'no member was started by this run'
 
 /**
- * Does what is planned on all hosts at once: user, directories with a disk check, setting a failed start
- * aside, bootstrap marker, release, unit. Certificates come last, and only if etcd has rejected none. Throws
- * Failure.
+ * Runs the planned preparations on all hosts at once: creates the user and directories, checks the disk,
+ * moves the files of a failed start aside, and installs the bootstrap marker, release and unit. Certificates
+ * come last, and only if etcd has rejected none. Throws Failure.
  */
 export const prepareHosts = async (
   items: readonly Pick<StageItems['prepare'], 'member' | 'act'>[],
   context: ApplyContext,
 ): Promise<void> => {
   const { hosts, materials, observed, signal } = context
-  const has = ({ member }: HostContext, act: Preparation): boolean =>
+  const isPlanned = ({ member }: HostContext, act: Preparation): boolean =>
     items.some((item) => item.member === member.name && item.act === act)
   const perform = async (host: HostContext, act: keyof typeof PREPARATIONS): Promise<void> => {
-    if (has(host, act)) await PREPARATIONS[act](context, host)
+    if (isPlanned(host, act)) await PREPARATIONS[act](context, host)
   }
   const work = async (host: HostContext): Promise<void> => {
     const { member, site } = host
-    let diskIsFast: (() => Promise<void>) | undefined
+    let finishDiskCheck: (() => Promise<void>) | undefined
     const setUp = async (): Promise<void> => {
       await perform(host, 'create-user')
       await perform(host, 'make-directories')
       await perform(host, 'clear-failed-start')
-      if (has(host, 'make-directories')) diskIsFast = startDiskCheck(context, host)
+      if (isPlanned(host, 'make-directories')) finishDiskCheck = startDiskCheck(context, host)
       await perform(host, 'note-bootstrap')
     }
     let release: StoredRelease | undefined
@@ -163,22 +163,22 @@ export const prepareHosts = async (
       if (site.layout.adopted) await ensureDirectories(site)
       // A bootstrap is the first work after the observation, so a `bin-dir` that was missing holds no
       // release.
-      const isMissing = has(host, 'note-bootstrap') && hostOf(observed, member).binDir?.exists === false
+      const isMissing = isPlanned(host, 'note-bootstrap') && hostOf(observed, member).binDir?.exists === false
       release = await sendRelease(context, host, isMissing)
     })
-    const places = has(host, 'place-certificates')
-    // The upload needs the network and the key needs the processor, so they run beside the rest.
+    const installsCertificates = isPlanned(host, 'place-certificates')
+    // The upload needs the network and key generation needs the CPU, so both run alongside the setup.
     await awaitAll(
       [
         setUp(),
-        ...(has(host, 'install-release') ? [send(context, host)] : []),
-        ...(places ? [materials.certificateFor(member).then(() => undefined)] : []),
+        ...(isPlanned(host, 'install-release') ? [send(context, host)] : []),
+        ...(installsCertificates ? [materials.certificateFor(member).then(() => undefined)] : []),
       ],
       { where: member.name, signal },
     )
     // The unit is written after the disk check: the next run skips the check on a host that has its files.
-    const unit = async (): Promise<void> => {
-      await diskIsFast?.()
+    const writeUnit = async (): Promise<void> => {
+      await finishDiskCheck?.()
       await perform(host, 'remove-old-unit')
       await perform(host, 'write-unit')
     }
@@ -186,7 +186,11 @@ export const prepareHosts = async (
       if (release) await activateRelease(site, { binDir: site.layout.binDir, ...release })
     }
     await awaitAll(
-      [activate(), unit(), ...(places ? [requireEtcdAcceptsFirstPair(context, host, release)] : [])],
+      [
+        activate(),
+        writeUnit(),
+        ...(installsCertificates ? [requireEtcdAcceptsFirstPair(context, host, release)] : []),
+      ],
       { where: member.name, signal },
     )
   }
@@ -195,8 +199,8 @@ export const prepareHosts = async (
 }
 
 /**
- * Issues the certificate of a new member, and has a temporary etcd on its host try it: that of `release`, if
- * one was sent. Throws Failure if etcd rejects it.
+ * Issues the certificate of a new member, and tests it in a temporary etcd on its host, with `release` if one
+ * was sent. Throws Failure if etcd rejects it.
  */
 const requireEtcdAcceptsFirstPair = async (
   context: ApplyContext,
@@ -210,15 +214,15 @@ const requireEtcdAcceptsFirstPair = async (
     throw withState(error, 'no certificate was sent')
   })
 
-type Act = (context: ApplyContext, host: HostContext) => Promise<void>
+type HostAction = (context: ApplyContext, host: HostContext) => Promise<void>
 
 const withDurationLogged =
-  (what: string, act: Act): Act =>
+  (what: string, action: HostAction): HostAction =>
   (context, host) =>
-    logDuration({ say: context.debug }, host, `${what}: done`, () => act(context, host))
+    logDuration({ say: context.debug }, host, `${what}: done`, () => action(context, host))
 
 /** The work of each preparation on one host, except that of the release, which is done in parts. */
-const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, Act>> = {
+const PREPARATIONS: Readonly<Record<Exclude<Preparation, 'install-release'>, HostAction>> = {
   'create-user': withDurationLogged('create user', async (_, { site }) => {
     await ensureUser(site, site.layout.serviceUser)
   }),

@@ -13,16 +13,16 @@ import type { StageItems } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { pollEach } from '../../time/poll.js'
 import { type ApplyContext, awaitAll, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
-import { newStartQueue, timeToJoin } from '../start-in-turn.js'
+import { newStartQueue, timeToJoin } from '../start-queue.js'
 import { servingHosts } from './start.js'
 
-/** A host whose site has the places of its old data, with what its record says about that. */
+/** A host whose site points to its old data. `former` comes from its restore record. */
 interface Host extends HostContext {
   readonly former: { readonly suffix: string; readonly wasRunning: boolean }
 }
 
 /**
- * Cancels a restore that an earlier run has left uncommitted: puts the old cluster back, and runs
+ * Cancels a restore that an earlier run has left uncommitted: rolls back to the old cluster, and runs
  * `after-member` for all members. Throws Failure, also if a host has committed the restore since the plan.
  */
 export const cancelRestore = async (
@@ -41,8 +41,8 @@ export const cancelRestore = async (
       former,
     }
   })
-  await Promise.all(hosts.map((host) => mustNotBeCommitted(context, host)))
-  await putOldClusterBack(context, hosts).catch((error: unknown) => {
+  await Promise.all(hosts.map((host) => requireNotCommitted(context, host)))
+  await rollBackToOldCluster(context, hosts).catch((error: unknown) => {
     if (!(error instanceof Failure)) throw error
     throw error.withFacts({
       state: 'the restore is not cancelled on all hosts yet, and nothing of it is committed',
@@ -56,9 +56,9 @@ export const cancelRestore = async (
 
 /**
  * Throws Failure if a host has committed the restore since the plan was made. Before it reads the host's
- * record of the restore, it waits for any script that a dead run has left running.
+ * record of the restore, it waits for any script that a killed run has left running.
  */
-const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
+const requireNotCommitted = async ({ unchangedState }: ApplyContext, host: Host): Promise<void> => {
   const { record } = await readRestoreTraces(host.site)
   if (!isRestoreUnfinished(record) || record?.phase === 'begun') return
   throw new Failure({
@@ -77,7 +77,7 @@ const mustNotBeCommitted = async ({ unchangedState }: ApplyContext, host: Host):
  * unprotects the snapshots and runs `after-member`, whose failure only warns. Removes the restore's records
  * last. Throws Failure.
  */
-const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
+const rollBackToOldCluster = async (context: ApplyContext, hosts: readonly Host[]): Promise<void> => {
   const { desired, signal, warn } = context
   const inTurn = newStartQueue(context)
   await awaitAll(
@@ -87,7 +87,7 @@ const putOldClusterBack = async (context: ApplyContext, hosts: readonly Host[]):
     }),
     { signal },
   )
-  await letOldMembersServe(
+  await waitForOldMembers(
     context,
     hosts.filter(({ former }) => former.wasRunning),
   )
@@ -111,7 +111,7 @@ const POLL_INTERVAL_MS = 200
  * that does not serve is no failure: it may have been broken before the restore, and the next plan deals with
  * it.
  */
-const letOldMembersServe = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
+const waitForOldMembers = async (context: ApplyContext, started: readonly Host[]): Promise<void> => {
   const isSettled = async (host: Host): Promise<boolean> => {
     const { activeState, subState } = await serviceState(host.site)
     if (activeState === 'activating') return subState.startsWith('auto-restart')

@@ -1,10 +1,13 @@
+// The stages that change a running cluster: certificate renewal, host corrections, and the rolling restart
+// (`stageRestarts` uploads the new files, and `applyRollingRestart` swaps them in).
+
 import { X509Certificate } from 'node:crypto'
 import { peerAddressOf } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, portOf } from '../../cluster/member.js'
 import { SETTINGS_ENDED_ENTRY } from '../../cluster/roll/history.js'
 import { type VerifyCertificate, RENEW_RULES, createRenewalEngine } from '../../engine/renew.js'
-import { finishEarlier, rollEngine } from '../../engine/roll.js'
+import { resolveUnconfirmedEngine, rollingRestartEngine } from '../../engine/rolling-restart.js'
 import { parseExecStart } from '../../etcd/unit/parse-unit.js'
 import { errorClause, Failure, errorSentence } from '../../failure.js'
 import { correctKeyAndEnableService, ensureDirectories, putUnit } from '../../host/files.js'
@@ -15,7 +18,7 @@ import { endsStagedSettings } from '../../plan/release/staged-settings.js'
 import { membersIn, type Renewal, type StageItems } from '../../plan/stage.js'
 import { OpenFailure } from '../../ssh/port.js'
 import { httpsStatus, type TlsClient, servedSerial, verifyServer } from '../../ssh/tls.js'
-import { type NewPairs, newPairsOf, stageAdoptedPairs } from '../adopted-pairs.js'
+import { type NewPairs, issueNewPairs, stageAdoptedPairs } from '../adopted-pairs.js'
 import {
   type ApplyContext,
   awaitAllThenThrowFirst,
@@ -24,17 +27,17 @@ import {
   logDuration,
   itemsWithHosts,
 } from '../context.js'
-import { waitingForDependentUnits } from '../dependents.js'
-import { requireEtcdAcceptsKeptPair, requireEtcdAcceptsNewPair } from '../check-key-pair.js'
+import { withDependentUnitChecks } from '../dependents.js'
+import { requireEtcdAcceptsCurrentPair, requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { etcdBinary, sendRelease, installRelease, type StoredRelease } from '../release.js'
 import { correctAndCheckServing } from '../serving.js'
-import { leftoversTask, renewalTask, rollTask } from '../tasks.js'
+import { unconfirmedChangesTask, renewalTask, rollingRestartTask } from '../tasks.js'
 import { withDowngradeState } from './downgrade.js'
 import { stageNewLayout } from './new-layout.js'
 
 export { takePlannedSnapshots } from './snapshot.js'
 
-export interface VerificationOverSsh {
+export interface CertificateCheckOptions {
   readonly desired: Pick<Desired, 'members'>
   readonly sites: readonly Site[]
   /** Returns the pairs that this run gives a member, or undefined if the member keeps its own. */
@@ -49,22 +52,22 @@ const PATH = '/version'
 
 /**
  * Returns a check that throws unless a member serves its new certificate and peer connections work: to
- * itself, and to and from the others. They are opened anew, because open ones keep the old certificate, and
- * from the hosts, because etcd looks for a peer's address in its certificate
- * (client/pkg/transport/listener_tls.go). A peer that is not renewed must only trust the new certificate: its
- * key stays on its host, and no other may act as a peer (`peer-cert-allowed-cn`). If SSH forbids forwarding,
- * the check only logs.
+ * itself, and to and from the others. The check opens new connections, because existing ones keep the old
+ * certificate. It opens them from the hosts, because etcd looks for a peer's address in its certificate
+ * (client/pkg/transport/listener_tls.go). A peer that is not renewed is only checked to trust the new
+ * certificate, because its key stays on its host and no other key may act as a peer (`peer-cert-allowed-cn`).
+ * If SSH forbids forwarding, the check only logs.
  */
 export const newCertificateCheck =
-  (proof: VerificationOverSsh): VerifyCertificate =>
-  async (name, { beside, serves }) => {
-    const { sites, pairsOf } = proof
-    const member = memberNamed(proof, name)
+  (options: CertificateCheckOptions): VerifyCertificate =>
+  async (name, { peers, serves }) => {
+    const { sites, pairsOf } = options
+    const member = memberNamed(options, name)
     const pairs = await pairsOf(name)
     const site = sites.find((candidate) => candidate.member === name)
     if (!pairs || !site) throw new Error(`${name} has no new certificate, or no session`)
     const at = (peer: Member) => ({ address: peerAddressOf(peer), port: portOf(peer.peerUrl), path: PATH })
-    // On the way to TLS, a member has its certificate before its peer port serves it.
+    // While TLS is being enabled, a member has its certificate before its peer port serves it.
     const hasTls = ({ peerUrl }: Member): boolean => !isPlainUrl(peerUrl)
     try {
       const ports = [
@@ -80,29 +83,29 @@ export const newCertificateCheck =
       }
       if (!pairs.peer || !hasTls(member)) return
       const own = { cert: pairs.peer.certificatePem, key: pairs.peer.privateKeyPem() }
-      await expectHttpOk(site, at(member), { ...own, ca: proof.caOf(name) }, `${name} itself`)
-      for (const other of beside) {
+      await expectHttpOk(site, at(member), { ...own, ca: options.caOf(name) }, `${name} itself`)
+      for (const other of peers) {
         const from = sites.find((candidate) => candidate.member === other)
         const given = (await pairsOf(other))?.peer
         if (!from) continue
-        const ca = proof.caOf(other)
+        const ca = options.caOf(other)
         if (given) {
           const theirs = { cert: given.certificatePem, key: given.privateKeyPem(), ca }
           await expectHttpOk(from, at(member), theirs, `${other} as its peer`)
         } else
           await explainConnectionError(verifyServer(from, at(member), ca), `${other}, which must trust it,`)
-        const peer = memberNamed(proof, other)
+        const peer = memberNamed(options, other)
         if (hasTls(peer)) await expectHttpOk(site, at(peer), own, `it as a peer of ${other}`)
       }
     } catch (error) {
       if (!(error instanceof OpenFailure) || error.kind !== 'prohibited') throw error
-      proof.say(
+      options.say(
         `${name}: its SSH server does not allow forwarding, so its new certificate is checked only with etcdctl on its host, not from its peers`,
       )
     }
   }
 
-const memberNamed = ({ desired }: VerificationOverSsh, name: string): Member => {
+const memberNamed = ({ desired }: CertificateCheckOptions, name: string): Member => {
   const member = desired.members.find((candidate) => candidate.name === name)
   if (!member) throw new Error(`there is no member ${name}`)
   return member
@@ -128,34 +131,36 @@ const connectionFailure = (who: string, why: string, cause?: unknown): Failure =
 /**
  * Turns a failed connection into a Failure that names `who`. Rethrows unchanged if SSH forbids forwarding.
  */
-const explainConnectionError = <T>(made: Promise<T>, who: string): Promise<T> =>
-  made.catch((error: unknown) => {
+const explainConnectionError = <T>(connecting: Promise<T>, who: string): Promise<T> =>
+  connecting.catch((error: unknown) => {
     throw error instanceof OpenFailure && error.kind === 'prohibited'
       ? error
       : connectionFailure(who, errorClause(error), error)
   })
 
-export const renewCertificatesBeforeRoll = (
+export const renewCertificatesBeforeRestarts = (
   items: readonly Renewal[],
   context: ApplyContext,
 ): Promise<void> => renewPairs(items, context, [])
 
 /** Renews the certificates that had to wait for the rolling restart. Throws Failure. */
-export const renewCertificatesAfterRoll = (items: readonly Renewal[], context: ApplyContext): Promise<void> =>
-  renewPairs(items, context, membersIn(context.plan.stages, 'roll'))
+export const renewCertificatesAfterRestarts = (
+  items: readonly Renewal[],
+  context: ApplyContext,
+): Promise<void> => renewPairs(items, context, membersIn(context.plan.stages, 'roll'))
 
 /**
  * Stages new keys and certificates on the items' hosts, then swaps them in one member at a time between
- * health checks. A temporary etcd first tries each pair, except an adopted member's; if one is rejected, none
- * is swapped. `rolled` names the members that were already restarted.
+ * health checks. Each pair, except an adopted member's, is first tested in a temporary etcd; if one is
+ * rejected, none is swapped. `restarted` lists the members that this step has already restarted.
  */
 const renewPairs = async (
   items: readonly Renewal[],
   context: ApplyContext,
-  rolled: readonly string[],
+  restarted: readonly string[],
 ): Promise<void> => {
   const { desired, materials, cleanupSites, say } = context
-  const caOf = caInForce(context, rolled)
+  const caOf = peerCaLookup(context, restarted)
   const renewing = hostsOfItems(context, items)
   const stageOne = async (host: HostContext): Promise<void> => {
     if (host.site.layout.adopted) return stageNext(host.site, {}).then(() => stageAdoptedPairs(context, host))
@@ -166,25 +171,25 @@ const renewPairs = async (
   await awaitAllThenThrowFirst(
     renewing.map((host) => logDuration(context, host, 'new certificate staged', () => stageOne(host))),
   )
-  const prove = newCertificateCheck({
+  const verify = newCertificateCheck({
     desired,
     sites: cleanupSites,
     caOf,
     say,
     pairsOf: (name) => {
       const host = renewing.find(({ member }) => member.name === name)
-      return host && newPairsOf(context, host)
+      return host && issueNewPairs(context, host)
     },
   })
-  await context.runEngine(renewalTask(context, items), createRenewalEngine(prove), RENEW_RULES)
+  await context.runEngine(renewalTask(context, items), createRenewalEngine(verify), RENEW_RULES)
 }
 
 /**
- * Returns a function that gives the CA, as PEM, with which the named member checks its peers. An adopted
- * member has its own peer CA. Any other has the CA file seen on its host, or the desired CA if it has no such
- * file or was restarted (`rolled`).
+ * Returns a function that gives the CA, as PEM, with which a member verifies its peers. An adopted member has
+ * its own peer CA. Any other has the CA file seen on its host, or the desired CA if it has no such file or is
+ * in `restarted`.
  */
-export const caInForce =
+export const peerCaLookup =
   (
     {
       desired: { certificates },
@@ -193,13 +198,13 @@ export const caInForce =
       readonly desired: Pick<ApplyContext['desired'], 'certificates'>
       readonly observed: Pick<ApplyContext['observed'], 'hosts'>
     },
-    rolled: readonly string[],
+    restarted: readonly string[],
   ) =>
   (name: string): string => {
     const host = hosts.find(({ member }) => member === name)
     return (
       host?.adopted?.peerCaPem ||
-      ((rolled.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem)
+      ((restarted.includes(name) ? undefined : host?.files.ca?.text) ?? certificates.caPem)
     )
   }
 
@@ -245,18 +250,20 @@ export const pruneOldReleases = async (
   for (const line of outcomes) if (line !== undefined) say(line)
 }
 
-/** Confirms or reverts the unconfirmed changes of an earlier run, with health checks. Throws Failure. */
-export const revertLeftovers = async (_: unknown, context: ApplyContext): Promise<void> =>
-  context.keep.putBack(await context.runEngine(leftoversTask(context), finishEarlier))
+/** Confirms or rolls back the unconfirmed changes of an earlier run, with health checks. Throws Failure. */
+export const resolveUnconfirmedChanges = async (_: unknown, context: ApplyContext): Promise<void> =>
+  context.record.rolledBack(
+    await context.runEngine(unconfirmedChangesTask(context), resolveUnconfirmedEngine),
+  )
 
 /** Restarts members with their staged files, one at a time between health checks. Throws Failure. */
-export const rollMembers = async (_: unknown, context: ApplyContext): Promise<void> => {
+export const applyRollingRestart = async (_: unknown, context: ApplyContext): Promise<void> => {
   const result = await context
-    .runEngine(rollTask(context), waitingForDependentUnits(context, rollEngine))
+    .runEngine(rollingRestartTask(context), withDependentUnitChecks(context, rollingRestartEngine))
     .catch((error: unknown) => {
       throw withDowngradeState(error, context)
     })
-  context.keep.rolled(result)
+  context.record.rollout(result)
   if (endsStagedSettings(context.plan, context.observed))
     await Promise.all(context.hosts.map((host) => context.audit(host, SETTINGS_ENDED_ENTRY)))
   if (result.rolled.length === 0) context.say('no member needed a restart')
@@ -277,8 +284,8 @@ export const stageRestarts = async (items: readonly Staged[], context: ApplyCont
 }
 
 /**
- * Stages a member's new layout, or else its release and files, and has the etcd that will run try the flags.
- * If the layout is ours and stays, etcd also tries a certificate that the change affects. Throws Failure.
+ * Stages a member's new layout, or else its release and files, and tests its flags with the new etcd binary.
+ * If the member keeps etcd-deploy's layout, also tests a certificate that the change affects. Throws Failure.
  */
 const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostContext): Promise<void> => {
   if (parts.includes('layout')) return stageNewLayout(context, host)
@@ -286,15 +293,15 @@ const stageMember = async ({ parts }: Staged, context: ApplyContext, host: HostC
   const release = parts.includes('release') ? await sendRelease(context, host) : undefined
   const caChanges = parts.includes('ca')
   const work = [stageFiles(context, host, parts, release)]
-  // The files need not wait for this verdict: a failure removes everything that was staged.
+  // Staging need not wait for this test: a failure removes everything that was staged.
   if ((release || caChanges) && !parts.includes('certificate') && !host.site.layout.adopted)
-    work.push(requireEtcdAcceptsKeptPair(context, host, { release, caChanges }))
+    work.push(requireEtcdAcceptsCurrentPair(context, host, { release, caChanges }))
   await awaitAllThenThrowFirst(work)
 }
 
 /**
  * Stages the files that a restart swaps in, once etcd has accepted the flags and any new certificate. An
- * adopted member's certificates are staged untried.
+ * adopted member's certificates are staged without a test.
  */
 const stageFiles = async (
   context: ApplyContext,

@@ -27,9 +27,9 @@ const ALREADY_COMPACTED = /required revision has been compacted/
 
 /**
  * Compacts the history up to the newest observed revision, and waits until every member has finished. etcd
- * answers once the asked member is done, including earlier compactions (server/storage/mvcc/kvstore.go, a
- * FIFO). So each member is asked in turn, each for the next revision, because no revision can be compacted
- * twice. Throws Failure.
+ * responds once the member that got the request is done, including earlier compactions
+ * (server/storage/mvcc/kvstore.go, a FIFO). So each member gets its own request, each for the next revision,
+ * because no revision can be compacted twice. Throws Failure.
  */
 export const compactHistory = async (
   items: readonly StageItems['compact'][],
@@ -124,13 +124,13 @@ const disarmFailure = (facts: Omit<FailureFacts, 'what' | 'state'>): Failure =>
     ...facts,
   })
 
-interface Fullness {
+interface DatabaseUsage {
   readonly dbSize: number
   readonly dbSizeInUse: number
   readonly quota: number
 }
 
-const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: Fullness): Failure =>
+const stillFullFailure = (name: string, { dbSize, dbSizeInUse, quota }: DatabaseUsage): Failure =>
   disarmFailure({
     where: name,
     why: `its database still holds ${inMebibytes(dbSize)} of a quota of ${inMebibytes(quota)}, of which ${inMebibytes(dbSizeInUse)} are in use`,

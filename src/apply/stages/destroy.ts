@@ -45,8 +45,8 @@ export const shutDownMembers = (
   )
 
 /**
- * Sets the data of all members aside, or deletes it, and removes this action's unit and drop-ins. Throws
- * Failure.
+ * Renames the data of all members to keep it as old data, or deletes it, and removes this action's unit and
+ * drop-ins. Throws Failure.
  */
 export const disposeOfAllData = (items: readonly Destruction[], context: StageContext): Promise<void> =>
   runDestroyStepOnHosts(items, context, 'all members were stopped', async (item, { site }, clusterId) => {

@@ -17,29 +17,29 @@ import { type ApplyContext, itemsWithHosts, withState } from '../context.js'
 import { readStatusOn } from '../snapshot.js'
 import {
   cancelDowngrade,
-  membersToAsk,
-  minorBefore,
-  patienceWithEtcd,
+  membersToQuery,
+  previousMinor,
+  etcdPollOptions,
   readStatuses,
-  removeDowngradeNotes,
+  removeDowngradeMarkers,
   runEtcdctlAgainstMember,
-  type SavingMember,
+  type QueriedMember,
   waitForClusterVersion,
   waitForEachMember,
 } from './save-snapshots.js'
 
 /**
  * Enables the downgrade to the requested minor unless it is enabled, and waits until every member reports
- * that minor as its storage version. Throws Failure, after it has cancelled a downgrade that is not a
- * person's.
+ * that minor as its storage version. On a failure, cancels the downgrade unless a user enabled it by hand,
+ * and throws Failure.
  */
 export const lowerStorageVersion = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
   const { desired, observed } = context
-  const members = membersToAsk(context, items)
+  const members = membersToQuery(context, items)
   const minor = minorOf(desired.release.version)
   const isByHand = downgradeTarget(observed.cluster) !== undefined && !hasDowngradeMarker(observed.hosts)
   const began = performance.now()
-  const whyNotReady = async (member: SavingMember): Promise<string | undefined> => {
+  const whyNotReady = async (member: QueriedMember): Promise<string | undefined> => {
     const status = await readStatusOn(member.site, member.access)
     if (!status.ok) return `it does not return its status (${status.reason})`
     const { downgradeTo, storageVersion } = status.value
@@ -61,7 +61,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
     if (isByHand) throw withState(error, 'no member was restarted')
     await cancelDowngrade(context, members)
     // The marker file stays on a host that cannot be reached, and the next run removes it.
-    await removeDowngradeNotes(context, members).catch(() => undefined)
+    await removeDowngradeMarkers(context, members).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
   for (const { host } of itemsWithHosts(context, items))
@@ -70,7 +70,7 @@ export const lowerStorageVersion = async (items: readonly Item[], context: Apply
   context.say(`every member has its data in the format of etcd ${minor}, in ${took}`)
 }
 
-/** Adds to the failure of the restarts that a downgrade is left half-way, if one is, and the way out. */
+/** If failed restarts leave a downgrade unfinished, adds that to the failure, with how to undo it. */
 export const withDowngradeState = (error: unknown, { plan, observed }: ApplyContext): unknown => {
   const isOurs = hasDowngradeMarker(observed.hosts) || downgradeTarget(observed.cluster) === undefined
   const isUnderWay = goesBackAMinor(plan.upgrade) && membersIn(plan.stages, 'end-downgrade').length > 0
@@ -83,9 +83,9 @@ export const withDowngradeState = (error: unknown, { plan, observed }: ApplyCont
 
 /** Ends the downgrade after the last restart, and removes its marker files from the hosts. Throws Failure. */
 export const finishDowngrade = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
-  const members = membersToAsk(context, items)
+  const members = membersToQuery(context, items)
   try {
-    if ((await leaveNoneEnabled(context, members, members.length)) !== 'unknown')
+    if ((await ensureDowngradeEnded(context, members, members.length)) !== 'unknown')
       context.say('no downgrade is enabled any more')
   } catch (error) {
     throw withState(error, `every member runs etcd ${context.desired.release.version}`)
@@ -93,54 +93,55 @@ export const finishDowngrade = async (items: readonly Item[], context: ApplyCont
 }
 
 /** Cancels a downgrade that an earlier run has left enabled, through the members that are up. */
-export const cancelLeftDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
+export const cancelLeftoverDowngrade = async (_: readonly Item[], context: ApplyContext): Promise<void> => {
   const { statuses = [], members: listed = [] } = context.observed.cluster ?? {}
   const up = statuses.filter((status) => context.hosts.some(({ member }) => member.name === status.member))
-  if ((await leaveNoneEnabled(context, membersToAsk(context, up), listed.length)) === 'cancelled')
+  if ((await ensureDowngradeEnded(context, membersToQuery(context, up), listed.length)) === 'cancelled')
     context.say('the downgrade that an earlier run had left enabled is cancelled')
 }
 
 /**
  * Cancels an enabled downgrade or, on 3.5, waits for its end. Then removes the hosts' marker files, unless
  * members run different minor versions: the marker files show a later run that the downgrade is only half
- * done. `listed` is the number of all members. Throws Failure.
+ * done. Throws Failure.
  */
-const leaveNoneEnabled = async (
+const ensureDowngradeEnded = async (
   context: ApplyContext,
-  members: readonly SavingMember[],
-  listed: number,
+  members: readonly QueriedMember[],
+  memberCount: number,
 ): Promise<'cancelled' | 'none' | 'unknown'> => {
   const statuses = (await readStatuses(members)).flatMap((answer) => (answer.ok ? [answer.value] : []))
   const minors = new Set(statuses.map(({ version }) => minorOf(version)))
   // While a member is down or runs another minor, the cluster version stays.
-  const isWhole = statuses.length === listed && minors.size === 1
+  const isUniform = statuses.length === memberCount && minors.size === 1
   const isEnabled = statuses.some(({ downgradeTo }) => downgradeTo !== undefined)
   if (isEnabled) await cancelDowngrade(context, members)
-  // New members are rejected until then.
-  if (isEnabled && isWhole) await waitForClusterVersion(context, members, minorBefore(statuses))
-  const isHidden = minors.size === 1 && minors.has('3.5')
-  const isOver = isHidden ? await awaitEndByLeader(context, members, isWhole) : minors.size > 0
-  if (minors.size === 1 && (isOver || isWhole)) await removeDowngradeNotes(context, context.hosts)
+  // etcd rejects new members until the cluster version has risen.
+  if (isEnabled && isUniform) await waitForClusterVersion(context, members, previousMinor(statuses))
+  const isOn35 = minors.size === 1 && minors.has('3.5')
+  const isOver = isOn35 ? await awaitEndByLeader(context, members, isUniform) : minors.size > 0
+  if (minors.size === 1 && (isOver || isUniform)) await removeDowngradeMarkers(context, context.hosts)
   return isEnabled ? 'cancelled' : isOver ? 'none' : 'unknown'
 }
 
 /**
- * Waits until a leader on 3.5 has ended the downgrade, which it considers every 5 s. 3.5 has it neither in
- * its status nor in its etcdctl, so the databases are read. Returns false if all stay too busy for that, or
- * if it cannot end because not all members are up (`isWhole`). Throws Failure if it stays enabled otherwise.
+ * Waits until a leader on 3.5 has ended the downgrade, which it checks every 5 s. 3.5 reports a downgrade
+ * neither in its status nor in etcdctl, so this reads the databases. Returns false if all are too busy to
+ * read, or if the downgrade cannot end because a member is down (`isUniform` is false). Otherwise throws
+ * Failure if it stays enabled.
  */
 const awaitEndByLeader = async (
   context: ApplyContext,
-  members: readonly SavingMember[],
-  isWhole: boolean,
+  members: readonly QueriedMember[],
+  isUniform: boolean,
 ): Promise<boolean> => {
   const observe = () =>
     Promise.all(
       members.map(({ site }) => readMemberRows(site, 'quick').then(isDowngradeEnabledIn, () => undefined)),
     )
-  const pollOptions = { ...patienceWithEtcd(context), everyMs: 500 }
-  const seen = await pollUntil(observe, (all) => all.includes(false) || !isWhole, pollOptions)
-  if (seen.includes(false) || !isWhole) return seen.includes(false)
+  const pollOptions = { ...etcdPollOptions(context), everyMs: 500 }
+  const seen = await pollUntil(observe, (all) => all.includes(false) || !isUniform, pollOptions)
+  if (seen.includes(false) || !isUniform) return seen.includes(false)
   if (!seen.includes(true)) {
     context.warn("could not check that etcd has ended the downgrade: no member's database could be read")
     return false

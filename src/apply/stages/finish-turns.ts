@@ -2,13 +2,13 @@ import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import { DEFRAGMENT_RULES } from '../../engine/defragment.js'
 import { finishEarlierTurns } from '../../engine/end-of-turn.js'
-import { defineEngine, ROLL_RULES } from '../../engine/engine.js'
-import type { EngineState } from '../../engine/work.js'
+import { defineEngine, DEFAULT_RULES } from '../../engine/engine.js'
+import type { EngineState } from '../../engine/state.js'
 import type { Item } from '../../plan/stage.js'
 import { memberOfRow } from '../../plan/state/moved-members.js'
 import { recordedTurns } from '../../plan/state/unfinished-turns.js'
 import type { ApplyContext } from '../context.js'
-import { waitingForDependentUnits } from '../dependents.js'
+import { withDependentUnitChecks } from '../dependents.js'
 import { defragmentTask } from '../tasks.js'
 
 /** Returns the members that have left the cluster in a turn that is unfinished. */
@@ -20,29 +20,29 @@ const removedMembers = ({ observed }: ApplyContext): readonly Member[] =>
   )
 
 /**
- * Completes the soak and `after-member` where an earlier run did not. `afterEach` takes the steps that only
- * some operations have. Throws Failure.
+ * Completes the soak and `after-member` where an earlier run did not. `afterEach` runs any steps that are
+ * specific to the operation. Throws Failure.
  */
 export const finishTurns = (
   items: readonly Item[],
   context: ApplyContext,
-  afterEach?: (work: EngineState, member: string) => Promise<void>,
+  afterEach?: (state: EngineState, member: string) => Promise<void>,
 ): Promise<void> => {
   const { desired, observed } = context
-  // The others may be what a later stage adds or repairs.
-  const asked = stayingAndLeavingMembers(desired).filter(({ name }) =>
+  // Only responding members are checked, because a later stage may add or repair the others.
+  const checked = stayingAndLeavingMembers(desired).filter(({ name }) =>
     observed.cluster?.statuses?.some(({ member }) => member === name),
   )
-  const task = defragmentTask({ desired: { ...desired, members: asked }, observed }, [])
+  const task = defragmentTask({ desired: { ...desired, members: checked }, observed }, [])
   const members = items.map(({ member }) => member)
-  const engine = defineEngine((work) =>
-    finishEarlierTurns(work, members, async (member) => afterEach?.(work, member)),
+  const engine = defineEngine((state) =>
+    finishEarlierTurns(state, members, async (member) => afterEach?.(state, member)),
   )
   const isDefrag = desired.operation === 'defrag'
   return context.runEngine(
     isDefrag ? task : { ...task, act: desired.operation === 'reboot' ? 'reboot' : 'restart' },
-    waitingForDependentUnits(context, engine),
-    isDefrag ? DEFRAGMENT_RULES : ROLL_RULES,
-    { asked, gone: removedMembers(context) },
+    withDependentUnitChecks(context, engine),
+    isDefrag ? DEFRAGMENT_RULES : DEFAULT_RULES,
+    { checked, gone: removedMembers(context) },
   )
 }

@@ -1,6 +1,4 @@
-/**
- * Writes keys of a snapshot. Each write is conditional, so it is safe to repeat and never hides a newer one.
- */
+/** Writes keys from a snapshot. Each write is conditional, so it can be repeated and keeps a newer value. */
 import {
   type KeySample,
   listSample,
@@ -113,16 +111,16 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: KeysCont
   const prefixes = new Set(items.map(({ prefix }) => prefix))
   const planned = surveys.filter(({ prefix }) => prefixes.has(prefix))
   const total = planned.reduce((sum, { writes }) => sum + writes.size, 0)
-  const fates: Record<WriteResult, KeySample> = {
+  const results: Record<WriteResult, KeySample> = {
     written: NO_KEYS,
     changed: NO_KEYS,
     expired: NO_KEYS,
     tooLarge: NO_KEYS,
   }
-  const progress = (): string => `${fates.written.count} of ${count(total, 'key')} restored`
+  const progress = (): string => `${results.written.count} of ${count(total, 'key')} restored`
   const record = (outcome: WriteResult, puts: readonly GuardedPut[]): void => {
-    for (const { key } of puts) fates[outcome] = sampleWithKey(fates[outcome], key)
-    onWritten(fates.written.count)
+    for (const { key } of puts) results[outcome] = sampleWithKey(results[outcome], key)
+    onWritten(results.written.count)
     context.live.set(progress())
   }
   try {
@@ -133,7 +131,7 @@ export const writeKeys = async (items: readonly KeysToWrite[], context: KeysCont
   }
   context.say(progress())
   await context.audit(hostsOfItems(context, items)[0]!, progress())
-  const { changed, expired, tooLarge } = fates
+  const { changed, expired, tooLarge } = results
   if (changed.count > 0)
     context.warn(`keys that were changed during this run are left as they are: ${listSample(changed)}`)
   if (expired.count > 0)

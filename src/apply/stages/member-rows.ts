@@ -23,11 +23,11 @@ export const completeStoredMemberLists = async (
   const { desired, observed, signal, say } = context
   const listed = observed.cluster?.members ?? []
   const incomplete = hostsOfItems(context, items)
-  const [through] = incomplete
-  if (through === undefined) return
+  const [coordinator] = incomplete
+  if (coordinator === undefined) return
   const membership = memberListEditor({
     requestMs: requestTimeoutMs(desired, observed.hosts),
-    ...through,
+    ...coordinator,
   })
   for (const member of listed) await membership.rewrite(member)
   const isComplete = async ({ site }: HostContext): Promise<boolean> => {

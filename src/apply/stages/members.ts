@@ -47,13 +47,13 @@ export const removeFaultyMembers = async (
 ): Promise<void> => {
   const staying = membersBeforeJoin(context)
   const statuses = context.observed.cluster?.statuses ?? []
-  const answers = ({ name }: Member): boolean => statuses.some(({ member }) => member === name)
+  const responds = ({ name }: Member): boolean => statuses.some(({ member }) => member === name)
   const leaving = leavingMembers(context, items)
   await removeFromMemberList(items, context, {
     staying,
-    bystanders: {
-      asked: [...staying, ...leaving.filter(answers)],
-      gone: leaving.filter((each) => !answers(each)),
+    watched: {
+      checked: [...staying, ...leaving.filter(responds)],
+      gone: leaving.filter((each) => !responds(each)),
     },
   })
 }
@@ -66,26 +66,26 @@ export const removeRunningMembers = async (
   const { members } = context.desired
   await removeFromMemberList(items, context, {
     staying: members,
-    bystanders: { asked: [...members, ...leavingMembers(context, items)] },
+    watched: { checked: [...members, ...leavingMembers(context, items)] },
   })
 }
 
 interface RemovalScope {
   readonly staying: readonly Member[]
-  readonly bystanders: WatchedMembers
+  readonly watched: WatchedMembers
 }
 
 const removeFromMemberList = async (
   items: readonly Removal[],
   context: ApplyContext,
-  { staying, bystanders }: RemovalScope,
+  { staying, watched }: RemovalScope,
 ): Promise<void> => {
   const moving = leavingMembers(context, items).map((member, index) => ({ member, leaves: items[index]!.id }))
   await context.runEngine(
     memberTask(context, 'remove', { staying, moving }),
     removeEngine,
     MEMBER_RULES,
-    bystanders,
+    watched,
   )
 }
 
@@ -99,12 +99,12 @@ export const joinMembers = async (
 ): Promise<void> => {
   const { runEngine } = context
   const joining = hostsOfItems(context, items)
-  context.keep.joining(items.map(({ member }) => member))
+  context.record.joining(items.map(({ member }) => member))
   if (context.desired.stopAfter !== undefined)
     await Promise.all(joining.map((host) => context.audit(host, JOINS_ROLLOUT_ENTRY)))
   const staying = membersBeforeJoin(context)
   const moving = joining.map(({ member }) => ({ member, joins: member.peerUrl }))
-  const settle = async (name: string): Promise<void> => {
+  const afterPromotion = async (name: string): Promise<void> => {
     const { site, unit } = joining.find(({ member }) => member.name === name)!
     // From now on the unit does not start the member without its WAL.
     if (!unit().setup) await putUnit(site, unit().settled)
@@ -116,15 +116,15 @@ export const joinMembers = async (
   }
   await runEngine(
     memberTask(context, 'join', { staying, moving }),
-    createJoinEngine(settle, beforePromotion),
+    createJoinEngine(afterPromotion, beforePromotion),
     MEMBER_RULES,
     {
-      asked: [...staying, ...joining.map(({ member }) => member)],
+      checked: [...staying, ...joining.map(({ member }) => member)],
     },
   )
 }
 
-/** Stops and disables the services of removed members, and sets their data aside. Throws Failure. */
+/** Stops and disables the services of removed members, and keeps their data as old data. Throws Failure. */
 export const retireRemovedMembers = async (
   items: readonly StageItems['retire'][],
   context: ApplyContext,
@@ -140,7 +140,7 @@ export const retireRemovedMembers = async (
 const retireMemberOnHost = async (context: ApplyContext, host: HostContext, id: string): Promise<void> => {
   const { desired, observed, startedAt, say } = context
   const seen = hostOf(observed, host.member)
-  // A member that leaves is not moved with the others.
+  // A leaving member stays in its old layout when the others move to a new one.
   const layout = !seen.adopted && holdsDataOfUnit(seen) ? layoutInUnit(desired, seen) : host.site.layout
   const paths = await retireRemovedMember({ ...host.site, layout }, { id, at: startedAt })
   for (const path of paths) say(`${host.member.name}: the data of member ${id} is kept in ${path}`)
@@ -185,23 +185,23 @@ export const leavingMembers = (
   })
 
 /**
- * Stops and disables the other members of a cluster that is being rebuilt, and sets their data aside, so that
+ * Stops and disables the other members of a cluster that is being rebuilt, and renames their data, so that
  * they cannot come back. Throws Failure, and undoes nothing.
  */
-export const disbandOtherMembers = async (
+export const retireOtherMembers = async (
   items: readonly StageItems['disband'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { startedAt, say, signal } = context
-  const disbanding = itemsWithHosts(context, items)
+  const retiring = itemsWithHosts(context, items)
   const state =
     'the cluster was not rebuilt yet; the other hosts still have their data, possibly in a renamed directory'
   await onAllHosts(
-    disbanding.map(({ host }) => host),
+    retiring.map(({ host }) => host),
     state,
     (host) =>
       logDuration(context, host, 'stopped and disabled', async () => {
-        const { id } = disbanding.find((each) => each.host === host)!.item
+        const { id } = retiring.find((each) => each.host === host)!.item
         const paths = await retireRemovedMember(host.site, {
           id,
           at: startedAt,
@@ -226,8 +226,8 @@ export const rebuildFromOneMember = async (
 ): Promise<void> => {
   const { desired, startedAt, say, notice } = context
   for (const { item, host } of itemsWithHosts(context, items)) {
-    const members = judgeRaftSnapshotMembers(context, item)
-    const mark = await findMissingMark(context, host.site)
+    const members = checkRaftSnapshotMembers(context, item)
+    const mark = await findMissingCommitMark(context, host.site)
     const kept = await forceNewCluster(host.site, {
       id: item.id,
       at: startedAt,
@@ -249,10 +249,14 @@ export const rebuildFromOneMember = async (
 }
 
 /**
- * Returns the record that a member's log needs so that `--force-new-cluster` keeps all that it has applied.
- * If there is one, the member is stopped: only then is it certain where the log ends. Throws Failure.
+ * Returns the commit record that a member's WAL needs so that `--force-new-cluster` keeps all applied
+ * entries. If one is needed, stops the member first, because only then is the end of the WAL certain. Throws
+ * Failure.
  */
-const findMissingMark = async ({ observed }: ApplyContext, site: Site): Promise<CommitMark | undefined> => {
+const findMissingCommitMark = async (
+  { observed }: ApplyContext,
+  site: Site,
+): Promise<CommitMark | undefined> => {
   const read = async (): Promise<CommitMark | undefined> => {
     const { end, endOffset, database } = await readDataExcerpts(site)
     const mark = missingCommitMark(end, appliedIndex(database))
@@ -269,7 +273,7 @@ const findMissingMark = async ({ observed }: ApplyContext, site: Site): Promise<
  * list stored with it. Otherwise returns `right`. Returns undefined unless the member has etcd 3.6, the only
  * release that can lose membership changes at a start.
  */
-const judgeRaftSnapshotMembers = (
+const checkRaftSnapshotMembers = (
   { observed }: ApplyContext,
   { member }: Item,
 ): 'right' | 'old' | undefined => {
@@ -281,7 +285,7 @@ const judgeRaftSnapshotMembers = (
 
 /**
  * Prepares the hosts of new members, in our layout or another tool's. First stops and disables any removed
- * member there, and sets its data aside. Throws Failure.
+ * member there, and keeps its data as old data. Throws Failure.
  */
 export const prepareJoiningHosts = async (
   items: readonly StageItems['make-ready'][],

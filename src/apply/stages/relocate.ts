@@ -8,11 +8,11 @@ import { moveData, type MoveLimits, settleMove } from '../../host/move.js'
 import type { StageItems } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, withState } from '../context.js'
-import { waitingForDependentUnits } from '../dependents.js'
+import { withDependentUnitChecks } from '../dependents.js'
 import { startDiskCheck } from '../disk.js'
 import { waitUntilActive } from '../serving.js'
 import { memberTask } from '../tasks.js'
-import { revertLeftovers } from './change.js'
+import { resolveUnconfirmedChanges } from './change.js'
 import { otherListedMembers } from './members.js'
 
 /** Moves data to other directories, one member at a time. Throws Failure. */
@@ -30,13 +30,14 @@ export const relocate = async (
     const site = cleanupSites.find(({ member }) => member === name) ?? host.site
     return relocateMemberData(context, { ...host, site }, item.moves)
   }
-  const engine = waitingForDependentUnits(context, createMoveEngine(move))
+  const engine = withDependentUnitChecks(context, createMoveEngine(move))
   await runEngine(memberTask(context, 'move', { staying, moving }), engine, MEMBER_RULES, {
-    asked: [...staying, ...moving.map(({ member }) => member)],
+    checked: [...staying, ...moving.map(({ member }) => member)],
   })
 }
 
-const HOST_GOES_ON = 'its host keeps trying to finish or roll back the move, and the next run waits for that'
+const HOST_CONTINUES =
+  'its host keeps trying to finish or roll back the move, and the next run waits for that'
 
 /**
  * Moves one member's data to other directories and starts it there with its new unit. First checks the disk
@@ -60,14 +61,14 @@ const relocateMemberData = async (
     failure = error
     return undefined
   })
-  const isKept = await finishOrUndoDataMove(context, host).catch((error: unknown) => {
+  const isMoved = await finishOrUndoDataMove(context, host).catch((error: unknown) => {
     if (originals === undefined) say(`${member.name}: ${errorSentence(failure)}`)
     throw error
   })
-  if (!isKept) {
-    const place = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory'
+  if (!isMoved) {
+    const dataState = moves.length === 0 ? 'its data was not moved' : 'its data is in the old directory'
     const serves = await waitForMemberAfterUndo(context, host)
-    throw withState(failure, `${place}, ${serves ? 'and it serves from there' : 'but it does not serve'}`)
+    throw withState(failure, `${dataState}, ${serves ? 'and it serves from there' : 'but it does not serve'}`)
   }
   for (const path of originals ?? [])
     say(`${member.name}: the original data stays in ${path}; delete it when you no longer need it`)
@@ -76,16 +77,16 @@ const relocateMemberData = async (
 }
 
 /**
- * Confirms or reverts the changes that an earlier run has left unconfirmed. If moves of data are among them,
- * only finishes or undoes the moves: the state of a member is unknown while its data moves. Throws Failure.
+ * Confirms or rolls back the changes that an earlier run left unconfirmed. If data moves are among them, only
+ * finishes or undoes the moves: the state of a member is unknown while its data moves. Throws Failure.
  */
-export const settleLeftovers = async (
+export const resolveEarlierChanges = async (
   items: readonly StageItems['revert-leftovers'][],
   context: ApplyContext,
 ): Promise<void> => {
   const { observed, say, live } = context
   const moving = itemsWithHosts(context, items).filter(({ host }) => hostOf(observed, host.member).moving)
-  if (moving.length === 0) return revertLeftovers(items, context)
+  if (moving.length === 0) return resolveUnconfirmedChanges(items, context)
   for (const { host } of moving) {
     const { name } = host.member
     live.set(`waiting for the host of ${name} to finish or roll back the move of its data`)
@@ -93,7 +94,7 @@ export const settleLeftovers = async (
       say(`${name}: the move of an earlier run is finished, and it serves from the new directory`)
       continue
     }
-    context.keep.putBack([name])
+    context.record.rolledBack([name])
     const serves = await waitForMemberAfterUndo(context, host)
     say(
       `${name}: the move of an earlier run is rolled back, ${serves ? 'and it serves' : 'but it does not serve'}`,
@@ -103,8 +104,8 @@ export const settleLeftovers = async (
 }
 
 /**
- * Returns the time limits of a move of data: for the copy, by the largest database, and for the start,
- * `health-timeout`.
+ * Returns the time limits for moving data. The limit for the copy depends on the largest database, and the
+ * limit for the start is `health-timeout`.
  */
 const dataMoveTimeLimits = ({ desired, observed }: ApplyContext): MoveLimits => ({
   copyMs: timeForDatabase(
@@ -119,7 +120,7 @@ const dataMoveTimeLimits = ({ desired, observed }: ApplyContext): MoveLimits => 
  */
 const finishOrUndoDataMove = (context: ApplyContext, { site }: HostContext): Promise<boolean> =>
   settleMove(site, dataMoveTimeLimits(context)).catch((error: unknown) => {
-    throw withState(error, HOST_GOES_ON)
+    throw withState(error, HOST_CONTINUES)
   })
 
 /**

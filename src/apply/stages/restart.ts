@@ -2,9 +2,14 @@
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { RestartOperation } from '../../cluster/operations.js'
-import type { RollResult, RollTask } from '../../engine/port.js'
-import { closeRestartTurn, restartEngine, type RestartHosts, rulesToRevive } from '../../engine/restart.js'
-import { RollFailure } from '../../engine/stop.js'
+import type { RolloutResult, RolloutTask } from '../../engine/driver.js'
+import {
+  closeRestartTurn,
+  restartEngine,
+  type RestartHosts,
+  rulesForFrozenMembers,
+} from '../../engine/restart.js'
+import { RolloutFailure } from '../../engine/rollout-failure.js'
 import { Failure, kindsOf } from '../../failure.js'
 import type { RunLock } from '../../host/lock.js'
 import { closeTurn, forgetTurn, openTurn, thawService } from '../../host/restarts.js'
@@ -25,7 +30,7 @@ import {
 import { hostOf } from '../../plan/state/hosts.js'
 import { listUnits } from '../../plan/warnings/dependents.js'
 import { hostsOfItems, onAllHosts, type VerifyingContext } from '../context.js'
-import { waitingForDependentUnits } from '../dependents.js'
+import { withDependentUnitChecks } from '../dependents.js'
 import { rebootAndWait } from '../reboot.js'
 import { defragmentTask } from '../tasks.js'
 import { finishTurns } from './finish-turns.js'
@@ -36,29 +41,28 @@ export interface RestartContext extends VerifyingContext {
   readonly locks: ReadonlySet<RunLock>
   /** The run, for the hosts' journals. */
   readonly caller: Omit<AuditEntry, 'what'>
-  /** Finds the members again, and reads all that a plan reads. Throws Failure. */
+  /** Locates and observes the members again, as for a plan. Throws Failure. */
   readonly observeAgain: () => Promise<{ readonly desired: Desired; readonly observed: Observed }>
 }
 
-type Turn = StageItems['reboot']
+type RestartItem = StageItems['reboot']
 
 /** Enough for a hung leader to try a leadership transfer, which times out after 7 s by default. */
 const HUNG_STOP_SECONDS = 10
 
-const restartTask = (context: RestartContext, items: readonly Item[]): RollTask => {
+const restartTask = (context: RestartContext, items: readonly Item[]): RolloutTask => {
   const { members, ...task } = defragmentTask(context, items)
-  const place = ({ name }: { name: string }): number => items.findIndex(({ member }) => member === name)
-  return { ...task, act: context.operation, members: members.toSorted((a, b) => place(a) - place(b)) }
+  const position = ({ name }: { name: string }): number => items.findIndex(({ member }) => member === name)
+  return { ...task, act: context.operation, members: members.toSorted((a, b) => position(a) - position(b)) }
 }
 
 /**
- * Checks whether a member is restarted after its `before-member`. The hook may have patched the host, so
- * everything that the plan has checked about the host is checked again. Throws Failure if the member would
- * not come back.
+ * Checks whether a member still needs its restart after `before-member`. The hook may have patched the host,
+ * so the plan's checks of that host are repeated. Throws Failure if the member would not come back.
  */
 const isDueAfterHook = async (
   context: RestartContext,
-  { member, ifNeeded, edits = [] }: Turn,
+  { member, ifNeeded, edits = [] }: RestartItem,
 ): Promise<boolean> => {
   if (context.desired.roll.beforeMember === '') return true
   const { desired, observed } = await context.observeAgain()
@@ -71,14 +75,15 @@ const isDueAfterHook = async (
     ...startAgainFindings(desired, observed, member, new Date()),
     ...disabledServiceFindings(desired, hostOf(observed, { name: member }), facts),
   ]
-  const further = pendingEdits(
+  const newEdits = pendingEdits(
     desired,
     observed,
     desired.members.find(({ name }) => name === member)!,
   )
     .map(({ shown }) => shown)
     .filter((shown) => !edits.includes(shown))
-  if (findings.length === 0 && further.length > 0) context.say(renderMessage(describeEdits(member, further)))
+  if (findings.length === 0 && newEdits.length > 0)
+    context.say(renderMessage(describeEdits(member, newEdits)))
   if (findings.length === 0) return true
   throw new Failure({
     what: 'it would not come back',
@@ -89,8 +94,12 @@ const isDueAfterHook = async (
   })
 }
 
-/** Returns the engine's access to the hosts. Adds the members that turn out not to be due to `spared`. */
-const restartHosts = (context: RestartContext, items: readonly Turn[], spared: Set<string>): RestartHosts => {
+/** Returns the engine's access to the hosts. Adds members that no longer need a restart to `skipped`. */
+const restartHosts = (
+  context: RestartContext,
+  items: readonly RestartItem[],
+  skipped: Set<string>,
+): RestartHosts => {
   const { operation, desired, cleanupSites, live } = context
   const siteOf = (name: string): Site => cleanupSites.find(({ member }) => member === name)!
   let bootId = ''
@@ -100,7 +109,7 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
         context,
         items.find((item) => item.member === member)!,
       )
-      if (!isDue) spared.add(member)
+      if (!isDue) skipped.add(member)
       return isDue
     },
     openTurn: async (member) => void (bootId = await openTurn(siteOf(member), operation)),
@@ -116,7 +125,7 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
       }),
     closeTurn: async (member) => {
       // After a cancel there is no time to wait for services, so the next run ends the turn.
-      if (spared.has(member) || context.signal.aborted) return undefined
+      if (skipped.has(member) || context.signal.aborted) return undefined
       const units = await closeTurn(siteOf(member), operation, desired.health.timeoutMs)
       const ended = units.flatMap(({ unit, state }) => (state === 'ended' ? unit : []))
       if (ended.length > 0)
@@ -130,21 +139,30 @@ const restartHosts = (context: RestartContext, items: readonly Turn[], spared: S
 
 /** Finishes the turns of an earlier run, including the check of other services. Throws Failure. */
 export const finishRestartTurns = (items: readonly Item[], context: RestartContext): Promise<void> =>
-  finishTurns(items, context, async (work, member) => {
+  finishTurns(items, context, async (engine, member) => {
     if (hasOpenRestartTurn(context.observed, member))
-      await closeRestartTurn(work, restartHosts(context, [], new Set()), member)
+      await closeRestartTurn(engine, restartHosts(context, [], new Set()), member)
   })
 
 /** Restarts members, or reboots their hosts, one at a time between health checks. Throws Failure. */
-export const restartInTurn = async (items: readonly Turn[], context: RestartContext): Promise<void> => {
-  const spared = new Set<string>()
-  const engine = waitingForDependentUnits(context, restartEngine(restartHosts(context, items, spared)))
-  const keep = (result: RollResult): void =>
-    context.keep.rolled({ ...result, rolled: result.rolled.filter((member) => !spared.has(member)) })
+export const restartInTurn = async (
+  items: readonly RestartItem[],
+  context: RestartContext,
+): Promise<void> => {
+  const skipped = new Set<string>()
+  const engine = withDependentUnitChecks(context, restartEngine(restartHosts(context, items, skipped)))
+  const record = (result: RolloutResult): void =>
+    context.record.rollout({ ...result, rolled: result.rolled.filter((member) => !skipped.has(member)) })
   try {
-    keep(await context.runEngine(restartTask(context, items), engine, rulesToRevive(frozenMembersIn(items))))
+    record(
+      await context.runEngine(
+        restartTask(context, items),
+        engine,
+        rulesForFrozenMembers(frozenMembersIn(items)),
+      ),
+    )
   } catch (error) {
-    if (error instanceof RollFailure) keep(error.result)
+    if (error instanceof RolloutFailure) record(error.result)
     throw error
   }
 }
@@ -158,6 +176,7 @@ export const forgetTurns = (items: readonly Item[], context: RestartContext): Pr
     context.signal,
   )
 
+/** Resumes etcd processes that are suspended. Throws Failure. */
 export const thawMembers = (items: readonly Item[], context: RestartContext): Promise<void> =>
   onAllHosts(
     hostsOfItems(context, items),

@@ -1,6 +1,6 @@
 /*
- * The stages of a restore. The new data keeps a name of its own until every host has recorded the commit, and
- * no service can start in between. So clients find the old data or the new, whenever a run dies.
+ * The stages of a restore. The new data keeps a temporary name until every host has recorded the commit, and
+ * no service can start in between. So whenever a run dies, clients find either the old data or the new.
  */
 import {
   CANCEL_OR_FINISH_RESTORE,
@@ -33,7 +33,7 @@ import { type Item, membersIn, type Preparation } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
-import { verifyRestoredMembers } from '../closed-start.js'
+import { verifyRestoredMembers } from '../trial-start.js'
 import {
   type ApplyContext,
   awaitAll,
@@ -46,9 +46,9 @@ import {
 import { startDiskCheck } from '../disk.js'
 import { requireEtcdAcceptsNewPair } from '../check-key-pair.js'
 import { etcdBinary, sendRelease } from '../release.js'
-import type { RestoreSource, RestoreContext } from '../restore-work.js'
+import type { RestoreSource, RestoreContext } from '../restore-state.js'
 import { waitUntilActive } from '../serving.js'
-import { newStartQueue } from '../start-in-turn.js'
+import { newStartQueue } from '../start-queue.js'
 import { servingHosts } from './start.js'
 
 type Executor = (items: readonly Item[], context: RestoreContext) => Promise<void>
@@ -97,24 +97,24 @@ const restoreBinDirOn = async (context: RestoreContext, host: HostContext): Prom
 }
 
 /** `tool` is the path of the binary that works on snapshot files. */
-const restoreProgramsOn = async (context: RestoreContext, host: HostContext) => {
+const restoreBinariesOn = async (context: RestoreContext, host: HostContext) => {
   const toolkit = toolkitOf(host.site)
   if (toolkit) {
     const { etcd, etcdctl, etcdutl } = toolkit.programs
     return { etcd, etcdctl, tool: etcdutl || etcdctl }
   }
-  const folder = await restoreBinDirOn(context, host)
+  const binDir = await restoreBinDirOn(context, host)
   return {
-    etcd: `${folder}/etcd`,
-    etcdctl: `${folder}/etcdctl`,
-    tool: `${folder}/${snapshotTool(context.desired.release.version)}`,
+    etcd: `${binDir}/etcd`,
+    etcdctl: `${binDir}/etcdctl`,
+    tool: `${binDir}/${snapshotTool(context.desired.release.version)}`,
   }
 }
 
 /**
- * Gives hosts what a restore needs and what does not affect their old members: the user, directories and an
- * inactive release. Checks the disk if `max-fsync` is set, and has etcd try the flags and any new
- * certificate. Throws Failure.
+ * Installs what a restore needs without affecting the old members: the user, directories and an inactive
+ * release. Checks the disk if `max-fsync` is set, and tests the flags and any new certificate with etcd.
+ * Throws Failure.
  */
 export const prepareRestoreHosts: Executor = (items, context) =>
   awaitOnEachHost(context, hostsOfItems(context, items), async (host) => {
@@ -138,24 +138,21 @@ export const prepareRestoreHosts: Executor = (items, context) =>
   })
 
 /**
- * Sends each host the snapshot and TLS files for the closed start, and builds its new data beside the old.
+ * Sends each host the snapshot and TLS files for the trial start, and builds its new data beside the old.
  * Hashes the snapshot in a temporary etcd, for the later check. Throws Failure.
  */
 export const buildRestoreData: Executor = (items, context) =>
   buildRestoreDataOn(context, hostsOfItems(context, items))
 
-/**
- * Besides building the new data, this function hashes the snapshot in a temporary etcd, and keeps the result
- * in `context.restore.reference`.
- */
+/** Also stores the hash of the snapshot in `context.restore.reference`. */
 const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostContext[]): Promise<void> => {
-  const [work, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]
-  const { token, snapshot, members } = work.record
-  const bump = revisionBump(work.record)
+  const [restore, { deliver, examine, pems }] = [context.restore, restoreSourceOf(context)]
+  const { token, snapshot, members } = restore.record
+  const bump = revisionBump(restore.record)
   const files = await deliver()
   const buildOne = async (host: HostContext, file: string): Promise<void> => {
     const command = [
-      (await restoreProgramsOn(context, host)).tool,
+      (await restoreBinariesOn(context, host)).tool,
       `--name=${host.member.name}`,
       `--initial-advertise-peer-urls=${host.member.peerUrl}`,
       `--initial-cluster=${Object.entries(members)
@@ -168,7 +165,7 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
     await buildRestoredData(host.site, { file, token, command, pems, workMs: timeForDatabase(snapshot.size) })
   }
   const readReference = async (): Promise<void> => {
-    work.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]!))
+    restore.reference = await examine(bump, await restoreBinDirOn(context, hosts[0]!))
   }
   await awaitAllThenThrowFirst([
     awaitOnEachHost(context, hosts, (host, index) =>
@@ -185,25 +182,25 @@ const buildRestoreDataOn = async (context: RestoreContext, hosts: readonly HostC
  * which keeps etcd from starting. Then stops or kills the members, the leader last. Throws Failure.
  */
 export const stopOldMembers: Executor = async (items, context) => {
-  const [work, hosts] = [context.restore, hostsOfItems(context, items)]
+  const [restore, hosts] = [context.restore, hostsOfItems(context, items)]
   await restoreSourceOf(context).protect()
-  work.hooked = []
+  restore.hooked = []
   for (const { member } of hosts) {
     await context.restoreHook('before', member)
-    work.hooked.push(member)
+    restore.hooked.push(member)
   }
-  work.hasBegun = true
+  restore.hasBegun = true
   // This takes a reload of systemd, so it is done on all hosts while the members still serve.
   await awaitOnEachHost(context, hosts, (host) =>
     fenceForRestore(host.site, restoreRecordFor(context, host.member.name, 'begun')),
   )
   const leader = context.observed.cluster?.statuses?.find(({ isLeader }) => isLeader)?.member
   const leads = ({ member }: HostContext): boolean => member.name === leader
-  if (leader !== undefined) work.stoppedAt = performance.now()
+  if (leader !== undefined) restore.stoppedAt = performance.now()
   // A stopping leader would wait for a follower that is stopping too (server/etcdserver/server.go, Stop).
   for (const group of [hosts.filter((host) => !leads(host)), hosts.filter(leads)])
     await awaitOnEachHost(context, group, (host) => {
-      // An undo reads only the database. With this setting, that can be seconds behind until etcd has ended.
+      // A rollback reads only the database, which with this setting can be seconds behind until etcd exits.
       const isBehind = nextStartValue(hostOf(context.observed, host.member), 'backend-batch-interval')
       return stopForRestore(host.site, isBehind ? 'wait' : 'kill')
     })
@@ -216,27 +213,30 @@ const LARGEST_DATABASE = 8 * 1024 ** 3
  * Renames the old data on all hosts, and keeps its highest revision in `context.restore.record`. Builds the
  * new data again if it is not far enough above that revision. Throws Failure.
  */
-export const setAllOldDataAside: Executor = async (items, context) => {
-  const [work, hosts] = [context.restore, hostsOfItems(context, items)]
-  const built = revisionBump(work.record)
+export const moveAllOldDataAside: Executor = async (items, context) => {
+  const [restore, hosts] = [context.restore, hostsOfItems(context, items)]
+  const built = revisionBump(restore.record)
   await awaitOnEachHost(context, hosts, async (host) => {
     const { member, site } = host
     const record = restoreRecordFor(context, member.name, 'begun')
     const stdout = await setOldDataAside(
       site,
       record,
-      (await restoreProgramsOn(context, host)).tool,
+      (await restoreBinariesOn(context, host)).tool,
       timeForDatabase(LARGEST_DATABASE),
     )
     const status = toAnswer({ code: 0, stdout, stderr: '' }, parseSnapshotStatus)
     const revision = status.ok ? status.value.revision : undefined
-    work.record = { ...work.record, oldRevision: highestKnownRevision([work.record.oldRevision, revision]) }
+    restore.record = {
+      ...restore.record,
+      oldRevision: highestKnownRevision([restore.record.oldRevision, revision]),
+    }
     if (status.ok || hostOf(context.observed, member).hasMemberData)
       context.say(
         `${member.name}: its old data (revision ${revision ?? 'unreadable'}) is kept as ${site.layout.dataDir}/member.${record.suffix}`,
       )
   })
-  if (revisionBump(work.record) !== built)
+  if (revisionBump(restore.record) !== built)
     await buildRestoreDataOn(
       context,
       hosts.filter((host) => staysInCluster(context, host)),
@@ -244,8 +244,8 @@ export const setAllOldDataAside: Executor = async (items, context) => {
 }
 
 /**
- * Runs the restored members closed to clients: checks their data and a write, clears alarms and a downgrade,
- * and revokes leases if asked to. Throws Failure.
+ * Starts the restored members where no client can reach them, checks their data and a write, clears alarms
+ * and a downgrade, and revokes leases if requested. Throws Failure.
  */
 export const runRestoreTrial: Executor = async (items, context) => {
   const { say, signal, desired, observed } = context
@@ -255,7 +255,7 @@ export const runRestoreTrial: Executor = async (items, context) => {
     hostsOfItems(context, items).map(async (host) => ({
       ...host,
       observed: hostOf(observed, host.member),
-      programs: await restoreProgramsOn(context, host),
+      binaries: await restoreBinariesOn(context, host),
     })),
   )
   await verifyRestoredMembers({
@@ -275,7 +275,7 @@ export const runRestoreTrial: Executor = async (items, context) => {
  */
 export const commitRestore: Executor = async (items, context) => {
   const hosts = hostsOfItems(context, items)
-  // The record names only the hosts that stay. A cancel could miss a commit that only another host has.
+  // The record lists only the hosts that stay, so they commit first. Otherwise a cancel could miss a commit.
   for (const isStaying of [true, false]) {
     const group = hosts.filter((host) => staysInCluster(context, host) === isStaying)
     await awaitOnEachHost(context, group, (host) =>
@@ -305,7 +305,7 @@ export const startRestoredMembers: Executor = async (items, context) => {
     await inTurn(host.site, () => openRestored(host.site, opened, how))
     void context.audit(host, `${RESTORED_ENTRY} ${record.snapshot.name} as cluster ${record.clusterId}`)
   })
-  // There is no verdict if members are missing, and the others may then lack a quorum.
+  // If members are missing, the plan has no health check, and the others may lack a quorum.
   if (membersIn(context.plan.stages, 'verify').length > 0)
     await waitAndReportDowntime(
       context,
@@ -326,7 +326,7 @@ const waitAndReportDowntime = async (
   let firstActiveAt: number | undefined
   await waitUntilActive({ ...context, hosts }, () => (firstActiveAt ??= performance.now()))
   if (stoppedAt === undefined || firstActiveAt === undefined) return
-  // Another tool's unit may be active before its member serves. If it still does not, the verdict says so.
+  // Another tool's unit may be active before its member serves. If it never does, the health check says so.
   const first = hosts[0]!
   const unit = parseUnit(hostOf(context.observed, first.member).service.unit?.text ?? '')
   const notifies = unit.findLast(({ key }) => key === 'Type')?.value === 'notify'
@@ -338,7 +338,7 @@ const waitAndReportDowntime = async (
   }
   const ms = Math.ceil(firstActiveAt - stoppedAt)
   context.say(`no member served for ${formatDuration(ms)}`)
-  context.keep.downtime(ms)
+  context.record.downtime(ms)
 }
 
 /** Records the restore as done on all hosts. Throws Failure. */
@@ -350,8 +350,9 @@ export const finishRestore: Executor = async (items, context) => {
 }
 
 /**
- * Undoes an uncommitted restore: puts the old data back, starts the members that ran, unprotects the
- * snapshot, runs `after-member`. Failures only warn. Returns `error` with the hosts' state, to be thrown.
+ * Undoes an uncommitted restore: restores the old data, starts the members that ran, unprotects the snapshot,
+ * and runs `after-member`. Failures only warn. Returns `error` with the hosts' state, for the caller to
+ * throw.
  */
 export const undoRestore = async (context: RestoreContext, error: unknown): Promise<unknown> => {
   const { desired, cleanupSites, warn } = context
@@ -361,8 +362,8 @@ export const undoRestore = async (context: RestoreContext, error: unknown): Prom
   await Promise.all(
     cleanupSites.map((site) => {
       const { member: name } = site
-      const work = () => putOldDataBack(site, restoreRecordFor(context, name, 'begun'))
-      return (hasBegun ? inTurn(site, work) : work()).catch((reason: unknown) => {
+      const restoreOldData = () => putOldDataBack(site, restoreRecordFor(context, name, 'begun'))
+      return (hasBegun ? inTurn(site, restoreOldData) : restoreOldData()).catch((reason: unknown) => {
         stuck.push(name)
         warn(errorSentence(reason))
       })

@@ -39,11 +39,11 @@ const POLL_INTERVAL_MS = 250
  * (server/etcdserver/server.go, monitorVersionInterval).
  */
 const MIN_TIMEOUT_MS = 30_000
-/** Time for cancelling the downgrade after the run was cancelled, out of 6 s in all. */
+/** Time for cancelling the downgrade after the run was cancelled, which then has 6 s in total. */
 const AFTER_CANCEL_MS = 2500
 
 /** A member, with sites that outlive a cancel of the run: an enabled downgrade must still be cancelled. */
-export interface SavingMember {
+export interface QueriedMember {
   readonly name: string
   readonly site: Site
   /** The sites of the other members, whose etcdctl can reach this member too. */
@@ -52,7 +52,7 @@ export interface SavingMember {
 }
 
 /** Returns the minor version before the first member's, as X.Y.0; 3.5.0 if that one is unknown. */
-export const minorBefore = (statuses: readonly StatusEntry[]): string => {
+export const previousMinor = (statuses: readonly StatusEntry[]): string => {
   const { major, minor } = parseVersion(statuses[0]?.version ?? '') ?? { major: 3, minor: 6 }
   return formatVersion({ major, minor: minor - 1, patch: 0 })
 }
@@ -64,24 +64,24 @@ export const raftSnapshotFailure = (facts: Omit<FailureFacts, 'what'>): Failure 
  * Runs etcdctl against a member from its own host, or from the other hosts if that etcdctl does not know the
  * command. An upgrade by hand may have left an older etcdctl.
  */
-export const runEtcdctlAgainstMember = async ({ site, others }: SavingMember, command: EtcdctlCommand) => {
-  const ask = async (through: Site) => toAnswer(await runEtcdctl(through, command), () => undefined)
-  let answer = await ask(site)
+export const runEtcdctlAgainstMember = async ({ site, others }: QueriedMember, command: EtcdctlCommand) => {
+  const runFrom = async (from: Site) => toAnswer(await runEtcdctl(from, command), () => undefined)
+  let answer = await runFrom(site)
   for (const other of others) {
     if (answer.ok || !answer.reason.includes('unknown command')) break
-    answer = await ask(other)
+    answer = await runFrom(other)
   }
   return answer
 }
 
-export const readStatuses = (savers: readonly SavingMember[]): Promise<readonly Answer<StatusEntry>[]> =>
-  Promise.all(savers.map(({ site, access }) => readStatusOn(site, access)))
+export const readStatuses = (targets: readonly QueriedMember[]): Promise<readonly Answer<StatusEntry>[]> =>
+  Promise.all(targets.map(({ site, access }) => readStatusOn(site, access)))
 
-const enableBriefly = async (saver: SavingMember, before: string): Promise<void> => {
-  const answer = await runEtcdctlAgainstMember(saver, downgradeEnable(saver.access, before))
+const enableBriefly = async (target: QueriedMember, before: string): Promise<void> => {
+  const answer = await runEtcdctlAgainstMember(target, downgradeEnable(target.access, before))
   if (answer.ok) return
   throw raftSnapshotFailure({
-    where: saver.name,
+    where: target.name,
     why: `the temporary downgrade to ${minorOf(before)} that triggers them could not be enabled: ${answer.reason}`,
     ...(stepOnAuthenticationError(answer.reason) ?? RETRY),
   })
@@ -93,14 +93,14 @@ const enableBriefly = async (saver: SavingMember, before: string): Promise<void>
  */
 export const waitForClusterVersion = (
   context: ApplyContext,
-  savers: readonly SavingMember[],
+  targets: readonly QueriedMember[],
   before: string,
 ): Promise<void> =>
-  waitForEachMember(context, savers, {
+  waitForEachMember(context, targets, {
     what: 'the cluster version has not risen',
     doing: 'waiting for the cluster version to be updated on',
-    check: async (saver) => {
-      const answer = await runEtcdctlAgainstMember(saver, downgradeValidate(saver.access, before))
+    check: async (target) => {
+      const answer = await runEtcdctlAgainstMember(target, downgradeValidate(target.access, before))
       return answer.ok ? undefined : `its cluster version does not match its release yet: ${answer.reason}`
     },
   })
@@ -108,13 +108,14 @@ export const waitForClusterVersion = (
 interface WaitCondition {
   /** What has failed if the time runs out; by default, the raft snapshots. */
   readonly what?: string
+  /** The progress text, which the names of the pending members follow. */
   readonly doing: string
   /** Returns why a member must still be waited for as one clause, or undefined once it is done. */
-  readonly check: (saver: SavingMember) => Promise<string | undefined>
+  readonly check: (target: QueriedMember) => Promise<string | undefined>
 }
 
-/** Returns how long and how often to poll for something that etcd does in its own time. */
-export const patienceWithEtcd = ({ desired: { health }, signal }: ApplyContext) => ({
+/** Returns the options for polling a change that etcd makes in the background. */
+export const etcdPollOptions = ({ desired: { health }, signal }: ApplyContext) => ({
   timeoutMs: Math.max(health.timeoutMs, MIN_TIMEOUT_MS),
   everyMs: POLL_INTERVAL_MS,
   signal,
@@ -123,20 +124,20 @@ export const patienceWithEtcd = ({ desired: { health }, signal }: ApplyContext) 
 /** Polls the members until each passes the check. Throws Failure on timeout, or the reason of a cancel. */
 export const waitForEachMember = async (
   context: ApplyContext,
-  savers: readonly SavingMember[],
+  targets: readonly QueriedMember[],
   { what, doing, check }: WaitCondition,
 ): Promise<void> => {
   const { live, signal } = context
-  const pollOptions = patienceWithEtcd(context)
-  const reasons = new Map<SavingMember, string | undefined>()
-  const isDone = async (saver: SavingMember): Promise<boolean> => {
+  const pollOptions = etcdPollOptions(context)
+  const reasons = new Map<QueriedMember, string | undefined>()
+  const isDone = async (target: QueriedMember): Promise<boolean> => {
     signal.throwIfAborted()
-    return reasons.set(saver, await check(saver)).get(saver) === undefined
+    return reasons.set(target, await check(target)).get(target) === undefined
   }
-  const namesOf = (some: readonly SavingMember[]): string => some.map(({ name }) => name).join(', ')
-  const onWaiting = (waiting: readonly SavingMember[]): void =>
+  const namesOf = (some: readonly QueriedMember[]): string => some.map(({ name }) => name).join(', ')
+  const onWaiting = (waiting: readonly QueriedMember[]): void =>
     live.set(`${doing} ${namesOf(waiting)}`, PROGRESS_KEY)
-  const late = await pollEach(savers, isDone, { ...pollOptions, onWaiting })
+  const late = await pollEach(targets, isDone, { ...pollOptions, onWaiting })
   live.clear(PROGRESS_KEY)
   const why = late[0] && reasons.get(late[0])
   if (why === undefined) return
@@ -156,16 +157,16 @@ const PROGRESS_KEY = 'raft snapshots'
  */
 export const cancelDowngrade = async (
   { desired: { health }, signal }: ApplyContext,
-  savers: readonly SavingMember[],
+  targets: readonly QueriedMember[],
 ): Promise<void> => {
-  let turn = 0
+  let attempt = 0
   /** Returns why the downgrade may still be enabled, or undefined once it is not. */
   const cancel = async (): Promise<string | undefined> => {
-    const saver = savers[turn++ % savers.length]!
-    await runEtcdctlAgainstMember(saver, downgradeCancel(saver.access))
-    const answers = await readStatuses(savers)
+    const target = targets[attempt++ % targets.length]!
+    await runEtcdctlAgainstMember(target, downgradeCancel(target.access))
+    const answers = await readStatuses(targets)
     const statuses = answers.flatMap((answer) => (answer.ok ? [answer.value] : []))
-    const isQuorum = statuses.length > savers.length / 2
+    const isQuorum = statuses.length > targets.length / 2
     if (isQuorum && statuses.every(({ downgradeTo }) => downgradeTo === undefined)) return undefined
     return answers.flatMap((answer) => (answer.ok ? [] : [answer.reason]))[0] ?? 'it is still enabled'
   }
@@ -188,7 +189,7 @@ export const cancelDowngrade = async (
   })
 }
 
-const NOTES_AFTER_CANCEL_MS = 1200
+const MARKERS_AFTER_CANCEL_MS = 1200
 
 /**
  * etcd's error if a downgrade is already enabled (api/v3rpc/rpctypes/error.go, ErrGRPCDowngradeInProcess).
@@ -198,48 +199,48 @@ const ALREADY_ENABLED = /downgrade job in progress/
 /**
  * Makes every member save a raft snapshot without a restart, by enabling a downgrade and cancelling it. Waits
  * until each snapshot is past all entries committed before, and agrees with the member list. Throws Failure.
- * No downgrade stays enabled, unless the Failure says so.
+ * No downgrade stays enabled, unless the Failure reports that.
  */
 export const saveRaftSnapshots = async (items: readonly Item[], context: ApplyContext): Promise<void> => {
-  const savers = membersToAsk(context, items)
+  const targets = membersToQuery(context, items)
   const began = performance.now()
-  const statuses = await Promise.all(savers.map(requireStatusBeforeSave))
+  const statuses = await Promise.all(targets.map(requireStatusBeforeSave))
   const committed = statuses.map(({ raftIndex }) => BigInt(raftIndex)).reduce((a, b) => (a > b ? a : b), 0n)
-  const before = minorBefore(statuses)
+  const before = previousMinor(statuses)
   // After an upgrade it takes some seconds until the cluster has the new version.
-  await waitForClusterVersion(context, savers, before)
+  await waitForClusterVersion(context, targets, before)
   let enabling = false
   try {
-    await Promise.all(savers.map(({ site }) => writeDowngradeNote(site)))
+    await Promise.all(targets.map(({ site }) => writeDowngradeNote(site)))
     enabling = true
-    await enableBriefly(savers[0]!, before)
-    await waitForEachMember(context, savers, {
+    await enableBriefly(targets[0]!, before)
+    await waitForEachMember(context, targets, {
       doing: 'waiting for the raft snapshot of',
-      check: (saver) => whyNotSaved(saver, committed),
+      check: (target) => whyNotSaved(target, committed),
     })
   } catch (error) {
     const enabledByOthers = error instanceof Failure && ALREADY_ENABLED.test(error.facts.why ?? '')
-    if (enabling && !enabledByOthers) await cancelDowngrade(context, savers)
+    if (enabling && !enabledByOthers) await cancelDowngrade(context, targets)
     // The marker file stays on a host that cannot be reached, and the next run removes it.
-    await removeDowngradeNotes(context, savers).catch(() => undefined)
+    await removeDowngradeMarkers(context, targets).catch(() => undefined)
     throw withState(error, 'no member was restarted, and this run left no downgrade enabled')
   }
-  await cancelDowngrade(context, savers)
-  await removeDowngradeNotes(context, savers)
-  // New members are rejected until then.
-  await waitForClusterVersion(context, savers, before)
+  await cancelDowngrade(context, targets)
+  await removeDowngradeMarkers(context, targets)
+  // etcd rejects new members until the cluster version has risen.
+  await waitForClusterVersion(context, targets, before)
   for (const { host } of itemsWithHosts(context, items)) void context.audit(host, 'raft snapshot saved')
   context.say(`every member has saved a raft snapshot, in ${formatDuration(performance.now() - began)}`)
 }
 
 /**
- * Returns what is needed to ask each item's member: its current endpoint, its site, and the other members'
+ * Returns what is needed to query each item's member: its current endpoint, its site, and the other members'
  * sites. The sessions of these sites keep working after a cancel.
  */
-export const membersToAsk = (
+export const membersToQuery = (
   context: ApplyContext,
   items: readonly Pick<Item, 'member'>[],
-): readonly SavingMember[] =>
+): readonly QueriedMember[] =>
   items.map(({ member: name }) => {
     const { clientUrl } = hostOfMemberNamed(context, name).currentMember
     return {
@@ -258,9 +259,9 @@ const cleanupSiteOf = (context: ApplyContext, name: string): Site =>
   context.cleanupSites.find(({ member }) => member === name) ?? hostOfMemberNamed(context, name).site
 
 /**
- * Returns the site with the data directory that its member uses now. If a move of data is planned, the site's
- * own directory is still empty. A host without data joins with the site's directory, whichever one its old
- * unit names.
+ * Returns the site with the data directory that its member uses now. If a data move is planned, the site's
+ * own directory is still empty. A host without data joins with the site's directory, regardless of its old
+ * unit.
  */
 const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
   const current = site.discovery ? undefined : currentMemberOn(hostOf(observed, { name: site.member }))
@@ -269,25 +270,25 @@ const withDataInUse = ({ observed }: ApplyContext, site: Site): Site => {
 }
 
 /**
- * Removes from the hosts the files which record that this action has enabled a downgrade. After a cancel it
- * waits only briefly, so a file may stay until the next run.
+ * Removes the marker files which record that this action has enabled a downgrade. After a cancel it waits
+ * only briefly, so a file may stay until the next run.
  */
-export const removeDowngradeNotes = async (
+export const removeDowngradeMarkers = async (
   { signal }: ApplyContext,
-  on: readonly Pick<SavingMember, 'site'>[],
+  hosts: readonly Pick<QueriedMember, 'site'>[],
 ): Promise<void> => {
-  const done = Promise.all(on.map(({ site }) => removeDowngradeNote(site)))
-  await (mustHurry(signal) ? waitAtMost(done, NOTES_AFTER_CANCEL_MS) : done)
+  const done = Promise.all(hosts.map(({ site }) => removeDowngradeNote(site)))
+  await (mustHurry(signal) ? waitAtMost(done, MARKERS_AFTER_CANCEL_MS) : done)
 }
 
-const requireStatusBeforeSave = async (saver: SavingMember): Promise<StatusEntry> => {
-  const answer = await readStatusOn(saver.site, saver.access)
+const requireStatusBeforeSave = async (target: QueriedMember): Promise<StatusEntry> => {
+  const answer = await readStatusOn(target.site, target.access)
   if (answer.ok) return answer.value
   throw raftSnapshotFailure({
-    where: saver.name,
+    where: target.name,
     why: `it does not return its status (${answer.reason}), and members can save one only while all of them are up`,
     ...(stepOnAuthenticationError(answer.reason) ?? retryAfter('bring it back')),
-    member: saver.name,
+    member: target.name,
   })
 }
 
@@ -295,7 +296,7 @@ const requireStatusBeforeSave = async (saver: SavingMember): Promise<StatusEntry
  * Returns why a member must still save a raft snapshot, or undefined if its newest one is past the entry
  * `committed` and agrees with the member list.
  */
-const whyNotSaved = async ({ site }: SavingMember, committed: bigint): Promise<string | undefined> => {
+const whyNotSaved = async ({ site }: QueriedMember, committed: bigint): Promise<string | undefined> => {
   const file = await readRaftSnapshot(site)
   const last = (file && snapshotIndex(file)) ?? 0n
   if (last <= committed)

@@ -28,9 +28,9 @@ export const takePlannedSnapshots = async (
 ): Promise<void> => {
   for (const { item, host } of itemsWithHosts(context, items)) {
     const taken = await takeAndLogSnapshot(context, host, item)
-    context.keep.snapshot(taken)
+    context.record.snapshot(taken)
     const copy = await downloadSnapshot(context, host, taken)
-    if (copy !== undefined) context.keep.snapshot({ ...taken, copy })
+    if (copy !== undefined) context.record.snapshot({ ...taken, copy })
   }
 }
 
@@ -105,8 +105,8 @@ const takeAndLogSnapshot = async (
   const { dir, verify, keep: count, isKeepOmitted } = desired.snapshot
   const keep = isKeepOmitted ? keeps : { count, time: startedAt.toISOString() }
   const record = { takenBy: desired.operation, ...(keep && { keep }) }
-  const order = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) }
-  const taken = await takeSnapshot(source, order, startedAt)
+  const request = { dir, verify, compared, record, deletes: deletes.map(({ path }) => path) }
+  const taken = await takeSnapshot(source, request, startedAt)
   live.clear(PROGRESS_KEY)
   // The last line of a backup has the path and the revision.
   if (desired.operation === 'backup') say(`snapshot of ${taken.member}: ${taken.size} bytes`)
@@ -116,12 +116,12 @@ const takeAndLogSnapshot = async (
     )
   if (taken.comparedWith.length > 0)
     say(`${taken.member} had the same data as ${taken.comparedWith.join(', ')}`)
-  // A cluster of one member can never do better, so it is not warned each time. The run's last line says it.
-  const tell =
+  // A single member has nothing to be compared with, so it gets no warning. The run's last line reports this.
+  const report =
     context.hosts.length > 1 || (context.observed.cluster?.members.length ?? 0) > 1
       ? context.warn
       : context.debug
-  for (const clause of taken.unchecked) tell(`snapshot of ${taken.member}: ${clause}`)
+  for (const clause of taken.unchecked) report(`snapshot of ${taken.member}: ${clause}`)
   if (taken.proven !== undefined) {
     say(`the test restore had the same data as ${taken.member} at revision ${taken.proven}`)
   }
@@ -136,14 +136,14 @@ const PROGRESS_KEY = 'snapshot'
 
 /** Returns the path of the copy on the runner, or undefined if no copy is requested. */
 const downloadSnapshot = async (
-  { desired: { snapshot: policy }, say, warn, live, seal }: ApplyContext,
+  { desired: { snapshot: policy }, say, warn, live, encrypt }: ApplyContext,
   { site }: HostContext,
   { path, sha256, size }: Snapshot,
 ): Promise<string | undefined> => {
   if (policy.download === '') return undefined
   await mkdir(policy.download, { recursive: true })
-  const sealed = policy.encryptTo.length > 0
-  const to = join(policy.download, `${basename(path)}${sealed ? '.age' : ''}`)
+  const isEncrypted = policy.encryptTo.length > 0
+  const to = join(policy.download, `${basename(path)}${isEncrypted ? '.age' : ''}`)
   const line = makeDownloadLogger(basename(to), say)
   const onProgress = (bytes: number): void => {
     live.set(`copying ${basename(to)}: ${formatByteProgress(bytes, size)}`, PROGRESS_KEY)
@@ -156,9 +156,9 @@ const downloadSnapshot = async (
     size,
     onProgress,
     warn,
-    seal: sealed ? seal : undefined,
+    seal: isEncrypted ? encrypt : undefined,
   })
   live.clear(PROGRESS_KEY)
-  say(`copied to ${copy}${sealed ? ', encrypted' : ''}`)
+  say(`copied to ${copy}${isEncrypted ? ', encrypted' : ''}`)
   return copy
 }

@@ -1,5 +1,5 @@
 import { shell } from '../../advised-command.js'
-import { thenRunAgain } from '../../engine/stop.js'
+import { thenRunAgain } from '../../engine/rollout-failure.js'
 import { atAddressIn, unitSettings } from '../../etcd/settings/settings.js'
 import { Failure, errorSentence } from '../../failure.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
@@ -11,19 +11,19 @@ import type { StageItems } from '../../plan/stage.js'
 import { hostOf } from '../../plan/state/hosts.js'
 import { formatDuration } from '../../time/format.js'
 import { pollUntil } from '../../time/poll.js'
-import { readSucceeded } from '../ask-member.js'
+import { readSucceeded } from '../query-member.js'
 import { type ApplyContext, type HostContext, itemsWithHosts, namesOfHosts } from '../context.js'
-import { newStartQueue, timeToJoin } from '../start-in-turn.js'
+import { newStartQueue, timeToJoin } from '../start-queue.js'
 
 const POLL_INTERVAL_MS = 200
 const ANSWER_MS = 3000
 
 const KEEP_RUNNING = 'the members that were started keep running'
 
-interface Started {
+interface StartState {
   readonly host: HostContext
   /** `ended` means that the process has exited or never started. */
-  readonly is: 'waiting' | 'active' | 'ended'
+  readonly state: 'waiting' | 'active' | 'ended'
   /** The reason why it ended, as one clause; otherwise empty. */
   readonly why: string
 }
@@ -38,13 +38,13 @@ export const startStoppedMembers = async (
   context: ApplyContext,
 ): Promise<void> => {
   const { observed, say, signal } = context
-  // They start with the units that they have, whatever ports the inputs ask for.
+  // The members start with their existing units, whatever ports the inputs request.
   const starting = itemsWithHosts(context, items).map(({ host }) => ({
     ...host,
     member: atAddressIn(unitSettings(hostOf(observed, host.member)), host.member),
   }))
   say(`starting ${namesOfHosts(starting)}`)
-  const refused = new Map<HostContext, string>()
+  const startErrors = new Map<HostContext, string>()
   const inTurn = newStartQueue(context)
   await Promise.all(
     starting.map(async (host) => {
@@ -53,11 +53,11 @@ export const startStoppedMembers = async (
         void context.audit(host, 'started, because it was stopped')
       } catch (error) {
         signal.throwIfAborted()
-        refused.set(host, errorSentence(error))
+        startErrors.set(host, errorSentence(error))
       }
     }),
   )
-  const { serving, others } = await waitUntilServing(context, starting, refused)
+  const { serving, others } = await waitUntilServing(context, starting, startErrors)
   say(`${namesOfHosts(serving)} ${serving.length === 1 ? 'serves' : 'serve'} again`)
   for (const { member } of others)
     context.warn(
@@ -71,27 +71,27 @@ interface Outcome {
 }
 
 /**
- * Waits until the started members serve, and returns which do. `refused` holds the errors of failed start
- * commands. Throws Failure if too many have exited for a quorum, or if none serves in time.
+ * Waits until the started members serve, and returns which do. Throws Failure if too many have exited for a
+ * quorum, or if none serves in time.
  */
 const waitUntilServing = async (
   context: ApplyContext,
   starting: readonly HostContext[],
-  refused: ReadonlyMap<HostContext, string>,
+  startErrors: ReadonlyMap<HostContext, string>,
 ): Promise<Outcome> => {
   const { desired, observed, live, signal, startedAt } = context
-  // If the cluster has a quorum, what comes next needs every one of these.
-  const { quorum, waiting: before } = quorumShortfall(desired, observed, startedAt) ?? {
+  // If the cluster already has a quorum, the following stages need every one of these members.
+  const { quorum, waiting: alreadyRunning } = quorumShortfall(desired, observed, startedAt) ?? {
     quorum: starting.length,
     waiting: 0,
   }
   const observe = async () => {
-    const members = await Promise.all(starting.map((host) => readStartState(host, refused.get(host))))
-    const ended = members.filter(({ is }) => is === 'ended')
-    if (before + members.length - ended.length < quorum)
+    const members = await Promise.all(starting.map((host) => readStartState(host, startErrors.get(host))))
+    const ended = members.filter(({ state }) => state === 'ended')
+    if (alreadyRunning + members.length - ended.length < quorum)
       throw startFailure(ended, observed.cluster !== undefined)
-    const running = members.filter(({ is }) => is !== 'ended').map(({ host }) => host)
-    const isReady = members.every(({ is }) => is !== 'waiting')
+    const running = members.filter(({ state }) => state !== 'ended').map(({ host }) => host)
+    const isReady = members.every(({ state }) => state !== 'waiting')
     return { running, serving: isReady ? await servingHosts(context, running) : undefined }
   }
   const last = await pollUntil(
@@ -110,14 +110,17 @@ const waitUntilServing = async (
   return { serving, others: starting.filter((host) => !serving.includes(host)) }
 }
 
-/** `refused` is the error of the member's start command, if that failed. */
-const readStartState = async (host: HostContext, refused: string | undefined): Promise<Started> => {
-  if (refused !== undefined) return { host, is: 'ended', why: refused }
-  const state = await serviceState(host.site)
-  const { activeState, subState, result } = state
-  return hasEnded(state)
-    ? { host, is: 'ended', why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}` }
-    : { host, is: activeState === 'active' ? 'active' : 'waiting', why: '' }
+const readStartState = async (host: HostContext, startError: string | undefined): Promise<StartState> => {
+  if (startError !== undefined) return { host, state: 'ended', why: startError }
+  const service = await serviceState(host.site)
+  const { activeState, subState, result } = service
+  return hasEnded(service)
+    ? {
+        host,
+        state: 'ended',
+        why: `systemd reports ${activeState}/${subState}, result ${result || 'unknown'}`,
+      }
+    : { host, state: activeState === 'active' ? 'active' : 'waiting', why: '' }
 }
 
 const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
@@ -125,8 +128,8 @@ const hasEnded = ({ activeState, subState }: ServiceState): boolean =>
 
 /**
  * Returns the hosts whose member serves a read, which verifies that there is a quorum; not every unit reports
- * readiness. An alarm does not matter. A host with this action's unit and no etcdctl counts without being
- * asked, because that unit is active only with a quorum.
+ * readiness. An alarm does not matter. A host with this action's unit and no etcdctl is assumed to serve,
+ * because that unit is active only with a quorum.
  */
 export const servingHosts = async (
   { observed, hosts: all }: ApplyContext,
@@ -135,20 +138,20 @@ export const servingHosts = async (
   const serve = await Promise.all(
     hosts.map(async ({ member, site }) => {
       const { binaries, adopted } = hostOf(observed, member)
-      // Our unit is active only with a quorum, and the next step installs the tool.
+      // The next step installs etcdctl.
       if (!binaries.etcdctl && !adopted) return true
-      const asker = binaries.etcdctl
+      const queryFrom = binaries.etcdctl
         ? site
         : (all.find((host) => hostOf(observed, host.member).binaries.etcdctl)?.site ?? site)
       const access = { endpoint: member.clientUrl, commandTimeoutMs: ANSWER_MS }
-      const answer = await askEndpoint({ run: etcdctlOn(asker), access }, HEALTH)
+      const answer = await askEndpoint({ run: etcdctlOn(queryFrom), access }, HEALTH)
       return answer.ok && readSucceeded(answer.value)
     }),
   )
   return hosts.filter((_, index) => serve[index])
 }
 
-const startFailure = (ended: readonly Started[], hasQuorum: boolean): Failure =>
+const startFailure = (ended: readonly StartState[], hasQuorum: boolean): Failure =>
   new Failure({
     what: `etcd did not start, and the ${hasQuorum ? 'run cannot continue' : 'cluster cannot serve'} without it`,
     where: namesOfHosts(ended.map(({ host }) => host)),

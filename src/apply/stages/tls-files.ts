@@ -4,7 +4,7 @@ import type { StageItems } from '../../plan/stage.js'
 import { addedTlsFiles, firstCertificateRequest } from '../../plan/state/added-tls.js'
 import { type AdoptedMember, isAdopted } from '../../plan/state/adopted.js'
 import { hostOf } from '../../plan/state/hosts.js'
-import type { Issuing } from '../adopted-pairs.js'
+import type { IssuingContext } from '../adopted-pairs.js'
 import {
   type ApplyContext,
   type CertificatePair,
@@ -14,14 +14,14 @@ import {
   onAllHosts,
 } from '../context.js'
 
-const adoptedFactsOf = ({ observed }: Issuing, { member }: HostContext): AdoptedMember => {
+const adoptedFactsOf = ({ observed }: IssuingContext, { member }: HostContext): AdoptedMember => {
   const host = hostOf(observed, member)
   if (!isAdopted(host)) throw new Error(`${member.name} has this action's layout`)
   return host
 }
 
 /** Issues the first key and certificate of a member. A second call returns the same ones. Throws Failure. */
-export const firstPairOf = (context: Issuing, host: HostContext): Promise<CertificatePair> =>
+export const issueFirstPair = (context: IssuingContext, host: HostContext): Promise<CertificatePair> =>
   context.materials.issue(
     host.member,
     firstCertificateRequest(context.desired, host.member, adoptedFactsOf(context, host)),
@@ -32,11 +32,11 @@ export const placeTlsFiles = (
   items: readonly StageItems['tls-files'][],
   context: ApplyContext,
 ): Promise<void> => {
-  const place = async (host: HostContext): Promise<void> => {
+  const install = async (host: HostContext): Promise<void> => {
     const { site } = host
     const { serviceName, serviceUser, adopted } = site.layout
     const { ca, serverCertificate, serverKey } = addedTlsFiles(adoptedFactsOf(context, host))
-    const pair = await firstPairOf(context, host)
+    const pair = await issueFirstPair(context, host)
     const caDir = parentOf(ca)
     const layout = { serviceName, serviceUser, caDir, binDir: parentOf(caDir), dataDir: '', walDir: '' }
     await ensureDirectories({ ...site, layout })
@@ -51,7 +51,7 @@ export const placeTlsFiles = (
   return onAllHosts(
     hostsOfItems(context, items),
     'the members run as before',
-    (host) => logDuration(context, host, 'certificates installed', () => place(host)),
+    (host) => logDuration(context, host, 'certificates installed', () => install(host)),
     context.signal,
   )
 }

@@ -21,38 +21,41 @@ import {
   withState,
 } from '../context.js'
 
-/** The context of a deploy, with what its users log in with. */
+/** The context of a deploy, with its users' credentials. */
 export interface UsersContext extends VerifyingContext {
   /** One for each declared user; empty if the step has no work on users. */
   readonly credentials: readonly Credential[]
 }
 
-/** Returns the calls of etcdctl that change a user. Each may find its work done by a run that has died. */
-export const callsOfChange = (change: UserChange, password: string): readonly Call[] => {
+/** Returns the etcdctl calls that change a user. Each tolerates work that an interrupted run already did. */
+export const callsForUserChange = (change: UserChange, password: string): readonly Call[] => {
   const { user, account, addsRole, grants, revokes, gains, loses } = change
   const role = roleOfUser(user)
-  const typed = (verb: string): Call => ({
+  const withPassword = (verb: string): Call => ({
     words: ['user', verb, '--interactive=false', '--', user],
     input: `${password}\n`,
     harmless: 'already exists',
   })
-  const ofAccount = {
+  const accountCalls = {
     add: [{ words: ['user', 'add', '--no-password', '--', user], harmless: 'already exists' }],
-    'add-with-password': [typed('add')],
-    password: [typed('passwd')],
-    replace: [{ words: ['user', 'delete', '--', user], harmless: 'user name not found' }, typed('add')],
+    'add-with-password': [withPassword('add')],
+    password: [withPassword('passwd')],
+    replace: [
+      { words: ['user', 'delete', '--', user], harmless: 'user name not found' },
+      withPassword('add'),
+    ],
   }
   return [
     ...(addsRole ? [{ words: ['role', 'add', '--', role], harmless: 'already exists' }] : []),
     ...grants.map((grant) => ({ words: grantWords(role, grant) })),
-    ...(account ? ofAccount[account] : []),
+    ...(account ? accountCalls[account] : []),
     ...gains.map((gained) => ({ words: ['user', 'grant-role', '--', user, gained] })),
     ...revokes.map((range) => ({ words: revokeWords(role, range), harmless: 'not granted' })),
     ...loses.map((lost) => ({ words: ['user', 'revoke-role', '--', user, lost], harmless: 'not granted' })),
   ]
 }
 
-const changeThrough = async (
+const runUserCalls = async (
   { site, currentMember }: HostContext,
   label: string,
   calls: readonly Call[],
@@ -67,7 +70,7 @@ const changeThrough = async (
 }
 
 /** Returns the host of a member with a session that keeps working after a cancel. */
-const despiteCancel = ({ cleanupSites }: UsersContext, host: HostContext): HostContext => ({
+const withCleanupSite = ({ cleanupSites }: UsersContext, host: HostContext): HostContext => ({
   ...host,
   site: cleanupSites.find(({ member }) => member === host.member.name) ?? host.site,
 })
@@ -87,10 +90,10 @@ export const changeUsers = async (items: readonly UserChange[], context: UsersCo
   try {
     if (context.observed.users?.isOn && membersIn(context.plan.stages, 'logins').length > 0)
       await writeUsersNote(host.site)
-    await changeThrough(
+    await runUserCalls(
       host,
       'change the users',
-      items.flatMap((item) => callsOfChange(item, passwordOf(item))),
+      items.flatMap((item) => callsForUserChange(item, passwordOf(item))),
     )
   } catch (error) {
     throw withState(error, 'some users may be changed already, and the next run continues from there')
@@ -108,7 +111,7 @@ const SECONDS_FOR_USER = 5
 const timerSeconds = ({ desired, credentials }: UsersContext): number =>
   Math.ceil(desired.health.timeoutMs / 1000) + SECONDS_FOR_USER * credentials.length
 
-/** Disables authentication, or enables it under a timer, which `verifyLogins` ends. */
+/** Disables authentication, or enables it with a rollback timer, which `verifyLogins` stops. */
 export const switchAuthentication = async (
   items: readonly AuthenticationSwitch[],
   context: UsersContext,
@@ -117,22 +120,22 @@ export const switchAuthentication = async (
     { item: AuthenticationSwitch; host: HostContext },
   ]
   if (!item.isOn) {
-    await changeThrough(host, 'disable authentication', [DISABLE])
+    await runUserCalls(host, 'disable authentication', [DISABLE])
     context.say('authentication is off')
     return context.audit(host, 'switched authentication off')
   }
   const [endpoint, seconds] = [host.currentMember.clientUrl, timerSeconds(context)]
-  const clusterId = context.observed.cluster?.clusterId ?? (await newClusterId(host))
+  const clusterId = context.observed.cluster?.clusterId ?? (await readClusterId(host))
   try {
     await switchOnWithTimer(host.site, { endpoint, clusterId, seconds })
   } catch (error) {
-    throw withState(error, await undoAndDescribe(context, host))
+    throw withState(error, await rollBackAndDescribe(context, host))
   }
   const time = formatDuration(seconds * 1000)
   context.say(`authentication is on; ${item.member} disables it in ${time} unless all logins work`)
 }
 
-const newClusterId = async ({ site, currentMember }: HostContext): Promise<string> => {
+const readClusterId = async ({ site, currentMember }: HostContext): Promise<string> => {
   const where = { label: 'read the ID of the cluster', endpoint: currentMember.clientUrl }
   const [result] = await runEtcdctlCalls(site, where, [{ words: ['member', 'list'] }])
   const answer = result && toAnswer(result, parseMemberList)
@@ -142,16 +145,16 @@ const newClusterId = async ({ site, currentMember }: HostContext): Promise<strin
 }
 
 /**
- * Disables authentication again after it was enabled under a timer on `host`. The timer is asked first: it
- * has a login that this run may lack. If the timer is gone, or its member is down, any member will do. Throws
- * Failure.
+ * Disables authentication again after it was enabled with a timer on `host`. The timer's unit is tried first,
+ * because it has credentials that this run may lack. If the timer is gone, or its member is down, any member
+ * will do. Throws Failure.
  */
-const undoSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
-  const { site } = despiteCancel(context, host)
+const rollBackAuthentication = async (context: UsersContext, host: HostContext): Promise<void> => {
+  const { site } = withCleanupSite(context, host)
   if (await endSwitch(site, 'undo')) return
   await Promise.any(
     context.hosts.map((any) =>
-      changeThrough(despiteCancel(context, any), 'disable authentication', [DISABLE]),
+      runUserCalls(withCleanupSite(context, any), 'disable authentication', [DISABLE]),
     ),
   ).catch(({ errors }: AggregateError) => {
     const next =
@@ -164,20 +167,20 @@ const undoSwitch = async (context: UsersContext, host: HostContext): Promise<voi
 /**
  * Tries to disable the authentication that this run has enabled, and returns the state for the run's failure.
  */
-const undoAndDescribe = (context: UsersContext, host: HostContext): Promise<string> =>
-  undoSwitch(context, host).then(
+const rollBackAndDescribe = (context: UsersContext, host: HostContext): Promise<string> =>
+  rollBackAuthentication(context, host).then(
     () => 'authentication is off again, and the users stay',
     (error: unknown) =>
       `authentication may still be on (${errorClause(error)}), until the timer on ${host.member.name} or the next deploy disables it`,
   )
 
 /** Disables authentication again where earlier runs enabled it without verifying the logins. */
-export const revertUnprovenSwitches = async (
+export const rollBackUnverifiedAuthentication = async (
   items: readonly UnprovenSwitch[],
   context: UsersContext,
 ): Promise<void> => {
   for (const { item, host } of itemsWithHosts(context, items)) {
-    await (item.isOutdated ? endSwitch(host.site, 'forget') : undoSwitch(context, host))
+    await (item.isOutdated ? endSwitch(host.site, 'forget') : rollBackAuthentication(context, host))
     if (!item.isOutdated)
       context.notice('authentication is off again: an earlier run did not verify the logins')
   }
@@ -195,7 +198,7 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
   const tried = await Promise.all(
     hosts.map(async ({ currentMember: member, site }) => {
       let tries = 0
-      // A second try gets over an election.
+      // A second attempt covers a leader election.
       const result = await pollUntil(
         () => tryLogins({ member, site }, credentials, caPem),
         ({ problems }) => problems.length === 0 || ++tries === 2,
@@ -205,13 +208,13 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     }),
   )
   signal.throwIfAborted()
-  const lending = tried.flatMap(({ name, lendsName }) =>
+  const bypassable = tried.flatMap(({ name, lendsName }) =>
     lendsName ? { where: name, what: SERVES_WITHOUT_LOGIN } : [],
   )
   const failed = [
     ...tried.flatMap(({ name, problems }) => problems.map((what) => ({ where: name, what }))),
-    // A cluster that was open in this way before must still be able to change its passwords.
-    ...(membersIn(context.plan.stages, 'authentication').length > 0 ? lending : []),
+    // A cluster that already allowed this bypass must still be able to change its passwords.
+    ...(membersIn(context.plan.stages, 'authentication').length > 0 ? bypassable : []),
   ]
   if (failed.length > 0) {
     const step = retryAfter("look for the cause in these members' settings and journals")
@@ -230,8 +233,8 @@ const requireLogins = async (hosts: readonly HostContext[], context: UsersContex
     )
   }
   const who = [...credentials.map(({ user }) => user.name), 'this action'].join(', ')
-  for (const { where, what } of lending) context.warn(ofMember(where, what))
-  const but = lending.length > 0 ? '; but they can be bypassed at the JSON gateway' : ''
+  for (const { where, what } of bypassable) context.warn(ofMember(where, what))
+  const but = bypassable.length > 0 ? '; but they can be bypassed at the JSON gateway' : ''
   context.say(`logins and permissions are as declared on ${count(hosts.length, 'member')}: ${who}${but}`)
 }
 
@@ -248,29 +251,29 @@ export const verifyLogins = async (items: readonly Item[], context: UsersContext
     await requireLogins(hostsOfItems(context, items), context)
   } catch (error) {
     const stays = 'the users are changed, authentication stays on, and the next deploy tests the logins again'
-    throw withState(error, timer ? await undoAndDescribe(context, timer) : stays)
+    throw withState(error, timer ? await rollBackAndDescribe(context, timer) : stays)
   }
-  if (timer) await confirmSwitch(context, timer)
-  const noted = [
+  if (timer) await confirmAuthentication(context, timer)
+  const marked = [
     ...observed.hosts.flatMap(({ member, unprovenUsers }) => (unprovenUsers ? member : [])),
     ...(timer ? [] : membersIn(plan.stages, 'users')),
   ]
-  await Promise.all(hostsIn(noted).map(({ site }) => removeUsersNote(site)))
+  await Promise.all(hostsIn(marked).map(({ site }) => removeUsersNote(site)))
 }
 
 /**
  * Ends the timer that would disable authentication, once the logins are verified. Throws Failure if the timer
  * has fired, or cannot be reached.
  */
-const confirmSwitch = async (context: UsersContext, host: HostContext): Promise<void> => {
-  const isInTime = await endSwitch(despiteCancel(context, host).site, 'confirm').catch((error: unknown) => {
+const confirmAuthentication = async (context: UsersContext, host: HostContext): Promise<void> => {
+  const isInTime = await endSwitch(withCleanupSite(context, host).site, 'confirm').catch((error: unknown) => {
     throw withState(error, 'all logins work, but the timer may still disable authentication')
   })
   if (isInTime) return context.audit(host, 'switched authentication on')
   throw new Failure({
     what: `the logins were not verified within ${formatDuration(timerSeconds(context) * 1000)}`,
     where: describeHost(host.site),
-    state: await undoAndDescribe(context, host),
+    state: await rollBackAndDescribe(context, host),
     ...retryWithOtherInputs('raise health-timeout'),
   })
 }

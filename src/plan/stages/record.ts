@@ -2,7 +2,7 @@ import type { StageItems, StageKind } from '../stage.js'
 import type { PlannedWork } from './planned-work.js'
 
 /**
- * Everything about one kind of stage, except its executor (apply/carry-out.ts).
+ * Everything about one kind of stage, except its executor (apply/apply-stages.ts).
  *
  * To add a stage, write its record, declare its item in `StageItems` in the same file, and list the record in
  * `CONTENTS`. The compiler then asks for the executor.

@@ -1,4 +1,4 @@
-import { carryOut } from '../../apply/carry-out.js'
+import { applyStages } from '../../apply/apply-stages.js'
 import type { Observed } from '../../cluster/observed.js'
 import { countVoters } from '../../cluster/status/answers.js'
 import { NOTHING_CHANGED } from '../../failure.js'
@@ -16,29 +16,32 @@ import { createApplyContext } from '../context/context.js'
 import { decideNextStep } from '../deploy/decide.js'
 import { findOldData, withGivenDirectories } from '../locate/old-data.js'
 import { observeHosts } from '../observation.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
 import { backupFromRunner } from './from-runner.js'
 import { snapshotsForPlan } from './snapshots.js'
 
 /**
  * Observes the reachable members, and plans and prints the backup: which member provides the snapshot, and
- * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if `expect-plan`
- * names another plan.
+ * which snapshots and old data are deleted. Throws Failure if no member can provide it, or if the plan does
+ * not match `expect-plan`.
  */
-const decideBackup = async (asked: Run, run: Run, sites: readonly Site[]) => {
+const decideBackup = async (initialRun: Run, run: Run, sites: readonly Site[]) => {
   const { members, snapshot, ...desired } = run.inputs.desired
   const reached = members.filter(({ name }) => sites.some(({ member }) => member === name))
   // The input `snapshot` only applies to changes. A backup always takes one.
   const always = { ...snapshot, when: 'always' } as const
-  const seen = await observeHosts(runFor(run, { ...desired, members: reached, snapshot: always }), sites)
-  return run.part('Plan', async () => {
+  const seen = await observeHosts(withDesired(run, { ...desired, members: reached, snapshot: always }), sites)
+  return run.group('Plan', async () => {
     const [compared, listing, oldData] = await Promise.all([
       withSourceCompared(run, sites, seen),
       snapshotsForPlan(run, sites),
       desired.removeOldDataMs === undefined
         ? undefined
-        : findOldData(runFor(run, withGivenDirectories(run.inputs.desired, asked.inputs.desired)), sites),
+        : findOldData(
+            withDesired(run, withGivenDirectories(run.inputs.desired, initialRun.inputs.desired)),
+            sites,
+          ),
     ])
     const observed = { ...compared, snapshots: listing, ...(oldData && { oldData }) }
     return { observed, ...decideNextStep(run, observed) }
@@ -86,20 +89,20 @@ const withSourceCompared = async (
 }
 
 /** Prints the plan of `backup`, and changes nothing. Throws Failure if the plan is refused. */
-export const showBackupPlan = (asked: Run): Promise<void> =>
-  asked.inputs.desired.endpoints.length > 0
-    ? backupFromRunner(asked)
-    : withLocatedMembers(asked, async (run, sites) => void (await decideBackup(asked, run, sites)))
+export const showBackupPlan = (initialRun: Run): Promise<void> =>
+  initialRun.inputs.desired.endpoints.length > 0
+    ? backupFromRunner(initialRun)
+    : withLocatedMembers(initialRun, async (run, sites) => void (await decideBackup(initialRun, run, sites)))
 
 /**
  * Takes and verifies a snapshot on a healthy member's host, and deletes as planned. With `endpoints`, it goes
  * straight to the runner. Throws Failure.
  */
-export const backup = (asked: Run): Promise<void> =>
-  asked.inputs.desired.endpoints.length > 0
-    ? backupFromRunner(asked)
-    : withLocatedMembers(asked, async (run, sites, cleanupSites) => {
-        const { observed, plan } = await decideBackup(asked, run, sites)
+export const backup = (initialRun: Run): Promise<void> =>
+  initialRun.inputs.desired.endpoints.length > 0
+    ? backupFromRunner(initialRun)
+    : withLocatedMembers(initialRun, async (run, sites, cleanupSites) => {
+        const { observed, plan } = await decideBackup(initialRun, run, sites)
         const hosts = { observed, sites, cleanupSites, undone: [], untouched: NOTHING_CHANGED }
-        await carryOut('backup', plan.stages, createApplyContext(run, plan, hosts))
+        await applyStages('backup', plan.stages, createApplyContext(run, plan, hosts))
       })

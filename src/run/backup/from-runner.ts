@@ -4,7 +4,7 @@ import { mkdir, open, symlink, unlink } from 'node:fs/promises'
 import { machine } from 'node:os'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
-import { DAMAGED, DAMAGED_NEXT, judgeSnapshotRevision, MIN_SAVE_RATE } from '../../apply/snapshot.js'
+import { DAMAGED_KIND, DAMAGED_ADVICE, checkSnapshotRevision, MIN_SAVE_RATE } from '../../apply/snapshot.js'
 import { isDamagedSnapshotError, withoutQuotedRecord } from '../../cluster/data/snapshots.js'
 import { timeForBytes, timeForDatabase } from '../../cluster/sizes.js'
 import { type Answer, countVoters, stepOnAuthenticationError } from '../../cluster/status/answers.js'
@@ -45,22 +45,24 @@ export const backupFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
     const { mode, snapshot } = run.inputs.desired
     const readSnapshot = await findSnapshotReader(run)
-    const seen = await run.part('Inspect the endpoints', () =>
+    const seen = await run.group('Inspect the endpoints', () =>
       untilAborted(observeEndpoints(run, tools.etcdctl), run.signal),
     )
     const observed = { hosts: [], links: [], cluster: seen.cluster }
     await showPlan(run, observed, planBackupFromEndpoints(seen, snapshot.download))
     const source = sourceEndpoint(seen)!
-    await run.part('Check the space on this machine', () => requireSpaceFor(run, tools.folder, source.dbSize))
+    await run.group('Check the space on this machine', () =>
+      requireSpaceFor(run, tools.tempDir, source.dbSize),
+    )
     if (mode === 'plan') return
-    await run.part('Take the snapshot', () =>
-      withNamelessTarget(tools.folder, (path) =>
+    await run.group('Take the snapshot', () =>
+      withUnlinkedFile(tools.tempDir, (path) =>
         streamSnapshot(run, { ...tools, readSnapshot, path }, seen, source),
       ),
     )
   })
 
-/** Asks the endpoints for their state, tests the client's role, and compares the data of the source. */
+/** Queries the endpoints, tests the client's role, and compares the source member's data with the others'. */
 const observeEndpoints = async (
   { inputs: { desired } }: Run,
   run: RunEtcdctl,
@@ -103,23 +105,23 @@ const dataSourceAt = (run: RunEtcdctl, { name, endpoint }: EndpointHealth): Data
 
 const NO_FILE = 'no member was touched, and no file was left on this machine'
 
-const requireSpaceFor = (run: Run, folder: string, size: number): Promise<void> =>
-  requireRunnerSpace(folder, size).catch((cause: unknown) => {
+const requireSpaceFor = (run: Run, dir: string, size: number): Promise<void> =>
+  requireRunnerSpace(dir, size).catch((cause: unknown) => {
     throw new Failure({
       what: 'no snapshot can be taken',
       why: errorClause(cause),
       state: NO_FILE,
-      next: `free some space in ${run.place.tempDir}`,
+      next: `free some space in ${run.environment.tempDir}`,
     })
   })
 
 /**
- * Runs `work` with a path for `etcdctl snapshot save`, whose data goes to a file without a name. So the
- * unencrypted snapshot ends with this process, however that ends. etcdctl writes PATH.part and renames it
- * (etcd client/v3/snapshot/v3_snapshot.go), and here that is a link to the open file.
+ * Runs `work` with a path for `etcdctl snapshot save` that leads to an unlinked file, so the unencrypted
+ * snapshot disappears with this process, however it ends. etcdctl writes PATH.part and renames it (etcd
+ * client/v3/snapshot/v3_snapshot.go), so PATH.part is a symlink to the open file.
  */
-const withNamelessTarget = async <T>(folder: string, work: (path: string) => Promise<T>): Promise<T> => {
-  const path = join(folder, 'snapshot.db')
+const withUnlinkedFile = async <T>(dir: string, work: (path: string) => Promise<T>): Promise<T> => {
+  const path = join(dir, 'snapshot.db')
   const file = await open(path, 'wx+', 0o600)
   try {
     await unlink(path)
@@ -130,7 +132,7 @@ const withNamelessTarget = async <T>(folder: string, work: (path: string) => Pro
   }
 }
 
-interface Streaming extends RunnerTools {
+interface StreamingTools extends RunnerTools {
   readonly readSnapshot: RunEtcdctl
   readonly path: string
 }
@@ -141,31 +143,31 @@ interface Streaming extends RunnerTools {
  */
 const streamSnapshot = async (
   run: Run,
-  { etcdctl, readSnapshot, path }: Streaming,
+  { etcdctl, readSnapshot, path }: StreamingTools,
   { cluster, source: compared }: BackupAtEndpoints,
   source: EndpointHealth,
 ): Promise<void> => {
   const { name, endpoint, dbSize, version } = source
   const fail = (what: string, why: string, step = RETRY): Failure =>
     new Failure({ what, where: name, why, state: NO_FILE, ...step })
-  const valueOf = async <T>(what: string, asked: Promise<Answer<T>>): Promise<T> => {
-    const answer = await untilAborted(asked, run.signal)
+  const valueOrThrow = async <T>(what: string, pending: Promise<Answer<T>>): Promise<T> => {
+    const answer = await untilAborted(pending, run.signal)
     if (answer.ok) return answer.value
     const failure = fail(what, withoutQuotedRecord(answer.reason), stepOnAuthenticationError(answer.reason))
     throw isDamagedSnapshotError(answer.reason)
-      ? failure.withFacts({ next: DAMAGED_NEXT, kinds: [DAMAGED] })
+      ? failure.withFacts({ next: DAMAGED_ADVICE, kinds: [DAMAGED_KIND] })
       : failure
   }
   run.live.set(
     `receiving the snapshot of ${name}, whose database has ${formatByteProgress(dbSize, undefined)}`,
   )
   const save = snapshotSave({ endpoint, commandTimeoutMs: timeForBytes(dbSize, MIN_SAVE_RATE) }, path)
-  await valueOf(
+  await valueOrThrow(
     'cannot save a snapshot',
     runAndParse(etcdctl, save, (result) => toAnswer(result, String)),
   )
   const witness = dataSourceAt(etcdctl, source)
-  const after = await valueOf(NOT_COMPARED, witness.status())
+  const after = await valueOrThrow(NOT_COMPARED, witness.status())
   if (after.memberId !== source.memberId)
     throw fail(NOT_COMPARED, `another member answers at ${endpoint} now`, {
       next: "list each member's own URL in endpoints",
@@ -180,16 +182,16 @@ const streamSnapshot = async (
     throw fail('cannot verify the snapshot on this machine', mismatch, {
       next: 'set hosts instead of endpoints',
     })
-  const { revision } = await valueOf(
+  const { revision } = await valueOrThrow(
     'the snapshot cannot be read back',
     runAndParse(readSnapshot, snapshotStatus(version, path), (result) =>
       toAnswer(result, parseSnapshotStatus),
     ),
   )
-  const age = await judgeSnapshotRevision(revision, {
+  const age = await checkSnapshotRevision(revision, {
     before: cluster.statuses!.find(({ member }) => member === name)!.revision!,
     after: after.revision,
-    compacted: async () => (await valueOf(NOT_COMPARED, witness.hash(NEWEST, after))).compactRevision,
+    compacted: async () => (await valueOrThrow(NOT_COMPARED, witness.hash(NEWEST, after))).compactRevision,
   })
   if (typeof age === 'object') throw fail('the snapshot does not match the data of its member', age.wrong)
 
@@ -218,7 +220,7 @@ const streamSnapshot = async (
   }
   run.ci.info(`snapshot of ${name}: ${facts.size} bytes`)
   if (comparedWith.length > 0) run.ci.info(`${name} had the same data as ${comparedWith.join(', ')}`)
-  // A cluster of one member can never do better, so it is not warned each time.
+  // A single member has nothing to be compared with, so it gets no warning.
   for (const clause of unchecked)
     run.ci[cluster.members.length > 1 ? 'warning' : 'info'](`snapshot of ${name}: ${clause}`)
 }
@@ -233,8 +235,8 @@ const storeSnapshot = async (
   { name, sha256, size }: { readonly name: string; readonly sha256: string; readonly size: number },
 ): Promise<string> => {
   const { download, encryptTo } = desired.snapshot
-  const isSealed = encryptTo.length > 0
-  const to = join(download, `${name}${isSealed ? '.age' : ''}`)
+  const isEncrypted = encryptTo.length > 0
+  const to = join(download, `${name}${isEncrypted ? '.age' : ''}`)
   try {
     await mkdir(download, { recursive: true })
     return await storeOnRunner(
@@ -242,7 +244,7 @@ const storeSnapshot = async (
         to,
         sha256,
         size,
-        seal: isSealed ? (plain) => encryptStream(encryptTo, plain) : undefined,
+        seal: isEncrypted ? (plain) => encryptStream(encryptTo, plain) : undefined,
         warn: (message) => ci.warning(message),
         onProgress: (bytes) => live.set(`writing ${to}: ${formatByteProgress(bytes, size)}`),
       },

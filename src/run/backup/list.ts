@@ -5,16 +5,16 @@ import { withReachable } from '../sessions.js'
 import { collectSnapshots, startSnapshotLists } from './snapshots.js'
 
 /**
- * Runs the operation `snapshots`: logs and reports the snapshots and the data that was set aside, on all
- * hosts that can be reached. Changes nothing.
+ * Runs the operation `snapshots`: logs and reports the snapshots and old data on all reachable hosts. Changes
+ * nothing.
  */
 export const listSnapshotsAndOldData = (run: Run): Promise<void> =>
   withReachable(run, async (sessions) => {
-    const found = await run.part('List the snapshots', () =>
+    const found = await run.group('List the snapshots', () =>
       collectSnapshots(run, startSnapshotLists(run, sessions)),
     )
     for (const line of snapshotLines(found)) run.ci.info(line)
-    const { found: oldData } = await run.part('List the old data', () => findOldData(run, sessions))
+    const { found: oldData } = await run.group('List the old data', () => findOldData(run, sessions))
     run.progress.oldData = oldData
     for (const line of oldDataLines(oldData)) run.ci.info(line)
   })

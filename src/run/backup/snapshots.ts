@@ -35,7 +35,7 @@ export const snapshotsForPlan = async (
   signal.throwIfAborted()
   for (const answer of answers) if (answer.status === 'rejected') ci.info(errorSentence(answer.reason))
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
-  // The name of a snapshot has the second in which its run started.
+  // A snapshot's name has the start time of its run, in whole seconds.
   const isOwn = ({ takenBy, time }: StoredSnapshot): boolean =>
     takenBy === 'deploy' && Date.parse(time) === Math.floor(startedAt.getTime() / 1000) * 1000
   return {
@@ -50,7 +50,7 @@ export const snapshotsForPlan = async (
 /** The snapshots of each host, or why it could not list them. None rejects. */
 type SnapshotLists = readonly Promise<PromiseSettledResult<readonly StoredSnapshot[]>>[]
 
-/** Asks each host for its snapshots, and does not wait for the answers. */
+/** Starts listing each host's snapshots, and does not wait for the results. */
 export const startSnapshotLists = (
   { inputs: { desired } }: Run,
   sessions: readonly HostSession[],
@@ -59,19 +59,19 @@ export const startSnapshotLists = (
     async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0],
   )
 
-/** How long a health check that has its verdict waits for a list: a network file system may hang. */
-const LIST_PATIENCE_MS = 2000
+/** How long a finished health check waits for a list: a network file system may hang. */
+const LIST_TIMEOUT_MS = 2000
 
 /**
- * Finds the newest complete snapshot of the cluster in the health verdict, or of any if that has no ID. A
+ * Finds the newest complete snapshot of the checked cluster, or of any cluster if the verdict has no ID. A
  * host that fails or is late counts as not read. Never rejects.
  */
 export const findNewestSnapshot = async (
   { inputs: { desired }, progress, startedAt, signal }: Run,
   lists: SnapshotLists,
 ): Promise<SnapshotSearch> => {
-  const patienceMs = signal.aborted ? 0 : LIST_PATIENCE_MS
-  const answers = await Promise.all(lists.map((list) => undefinedIfLate(list, patienceMs)))
+  const timeoutMs = signal.aborted ? 0 : LIST_TIMEOUT_MS
+  const answers = await Promise.all(lists.map((list) => undefinedIfLate(list, timeoutMs)))
   const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []))
   const found = newestCompleteSnapshot(
     read.flat(),
@@ -97,9 +97,9 @@ export const findNewestSnapshot = async (
 /** Lists the snapshots for the report. Warns of hosts that cannot be read, and throws Failure if none can. */
 export const collectSnapshots = async (
   { ci, inputs: { desired }, progress, signal }: Run,
-  asked: SnapshotLists,
+  pending: SnapshotLists,
 ): Promise<readonly StoredSnapshot[]> => {
-  const answers = await Promise.all(asked)
+  const answers = await Promise.all(pending)
   signal.throwIfAborted()
   const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []))
   for (const answer of answers) {
@@ -119,7 +119,7 @@ export const collectSnapshots = async (
 export const checkSnapshotAge = async (run: Run, lists: SnapshotLists): Promise<void> => {
   const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired
   if (maxAgeMs === undefined) return
-  await run.part('Check the age of the snapshots', async () => {
+  await run.group('Check the age of the snapshots', async () => {
     const now = run.startedAt.toISOString()
     const wanted = { clusterId: run.progress.verdict?.clusterId ?? '', dir: snapshot.dir, maxAgeMs, now }
     const newest = requireRecentSnapshot(await collectSnapshots(run, lists), wanted)

@@ -1,4 +1,4 @@
-/** Runs the authentication checks of a plan for `health`, which issues client certificates without one. */
+/** `health` issues client certificates without a plan, so it runs the plan's authentication checks here. */
 import { commonNameOf } from '../../cluster/auth/access.js'
 import { hasClientsWithoutCn } from '../../cluster/auth/users.js'
 import type { Desired } from '../../cluster/desired.js'
@@ -26,14 +26,14 @@ export type ClientAccess = ClusterAuth | { readonly unread: string } | undefined
 
 const readClientAccess = async (
   { certificates: { clients = [] } }: Desired,
-  ask: AskCalls,
+  runCalls: AskCalls,
   readAuthConfigs: () => Promise<readonly ClientAuthConfig[]>,
 ): Promise<ClientAccess> => {
   try {
-    if (clients.length === 0 || !(await queryIsEnabled(ask))) return undefined
+    if (clients.length === 0 || !(await queryIsEnabled(runCalls))) return undefined
     const authConfigs = await readAuthConfigs()
     const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)]
-    const accounts = await queryAccounts(ask, [...new Set(names)].filter(Boolean))
+    const accounts = await queryAccounts(runCalls, [...new Set(names)].filter(Boolean))
     const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] }
     return { authConfigs, seen, willBeOn: true, changes: [] }
   } catch (error) {
@@ -70,14 +70,14 @@ export const clientAccessFromRunner = (
   { etcdctl, etcdctlAs, served }: RunnerTools,
 ): Promise<ClientAccess> => {
   const access = { endpoint: desired.endpoints.join() }
-  const ask: AskCalls = (calls) =>
+  const runCalls: AskCalls = (calls) =>
     Promise.all(
       calls.map(({ words, login }) => {
         const { argv, timeoutMs } = etcdctlCall(access, words)
         return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs)
       }),
     )
-  return readClientAccess(desired, ask, async () =>
+  return readClientAccess(desired, runCalls, async () =>
     (await served).map(({ certificate }, at) =>
       authConfigOfRunningMember(desired.endpoints[at]!, commonNameOf(certificate)),
     ),

@@ -5,21 +5,21 @@ import { clientSubject } from '../../pki/issue.js'
 import { otherCasInAll, isTrustedBy } from '../../pki/trust.js'
 import { writePrivately } from '../../runner/files.js'
 import type { Run } from '../run.js'
-import { judgeClientNames } from './client-names.js'
+import { checkClientNames } from './client-names.js'
 import { readMemberCas } from './client-tls.js'
 import { issuePair } from './issue.js'
 
 /**
  * Writes a key, a certificate and a CA file for each of `client-certificates` into its directory on the
- * runner. During a CA change, the CA file has both CAs. Must run last, on a healthy cluster. Throws Failure.
+ * runner. During a CA rotation, the CA file has both CAs. Run it last, on a healthy cluster. Throws Failure.
  */
 export const issueClientCertificates = async (run: Run, sites: readonly Site[]): Promise<void> => {
   const { clients = [], caPem } = run.inputs.desired.certificates
   if (clients.length === 0) return
-  await run.part('Issue client certificates', async () => {
+  await run.group('Issue client certificates', async () => {
     const [memberCas, warnings] = await Promise.all([
       readMemberCas(sites),
-      judgeClientNames(run.inputs.desired, sites),
+      checkClientNames(run.inputs.desired, sites),
     ])
     const trusted = [caPem, ...otherCasInAll(memberCas, caPem).map(({ pem }) => pem)].join('')
     for (const client of clients) await issueClientFiles(run, client, { memberCas, trusted })
@@ -27,7 +27,7 @@ export const issueClientCertificates = async (run: Run, sites: readonly Site[]):
   })
 }
 
-interface Trusted {
+interface TrustedCas {
   readonly memberCas: readonly string[]
   /** The CAs that the client must trust, as PEM. */
   readonly trusted: string
@@ -37,7 +37,7 @@ interface Trusted {
 const issueClientFiles = async (
   run: Run,
   { name, folder, usesPassword }: RequestedClient,
-  { memberCas, trusted }: Trusted,
+  { memberCas, trusted }: TrustedCas,
 ): Promise<void> => {
   const { key } = run.inputs.desired.certificates
   const { certificatePem, privateKeyPem } = await issuePair(run, {

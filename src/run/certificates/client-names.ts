@@ -1,4 +1,4 @@
-/** What the name in a client's certificate opens besides its own keys. `health` has no plan that says so. */
+/** Checks that a client certificate's common name grants no unintended access, such as a member's. */
 import type { Desired } from '../../cluster/desired.js'
 import { gatewayIsOff } from '../../etcd/flags/flags.js'
 import {
@@ -19,8 +19,8 @@ type Clients = NonNullable<Desired['certificates']['clients']>
 
 const commonNameInPem = (pem: string): string => commonNameIn(readCertificate(pem)?.subject ?? [])
 
-/** Returns the clients that are named like a member, each with whether its peer port is limited to that. */
-const namesakesOn = async (site: Site, clients: Clients) => {
+/** Returns the clients with the member's common name. `isLimited`: its peer port allows only that name. */
+const clientsNamedLikeMember = async (site: Site, clients: Clients) => {
   const found = site.discovery?.pems.certificate
   if (found !== undefined && clientsNamed(clients, [commonNameInPem(found)]).length === 0) return []
   const facts = await readRunningFacts(site)
@@ -33,16 +33,18 @@ const namesakesOn = async (site: Site, clients: Clients) => {
 }
 
 /**
- * Returns the warnings for `client-certificates` that are named like the members, or have no name. Throws
- * Failure if a client would get a name to which a peer port is limited.
+ * Returns warnings for `client-certificates` that have the members' common name, or none. Throws Failure if a
+ * client would get the name that a peer port allows.
  */
-export const judgeClientNames = async (
+export const checkClientNames = async (
   desired: Pick<Desired, 'certificates' | 'etcd' | 'etcdUser'>,
   sites: readonly Site[],
 ): Promise<readonly string[]> => {
   const { clients = [] } = desired.certificates
-  const namesakes = (await Promise.all(sites.map((site) => namesakesOn(site, clients)))).flat()
-  const refused = namesakes.find(({ isLimited }) => isLimited)
+  const namedLikeMembers = (
+    await Promise.all(sites.map((site) => clientsNamedLikeMember(site, clients)))
+  ).flat()
+  const refused = namedLikeMembers.find(({ isLimited }) => isLimited)
   if (refused) {
     throw new Failure({
       what: 'cannot issue a client certificate',
@@ -54,7 +56,7 @@ export const judgeClientNames = async (
   }
   const nameless = clients.filter(({ usesPassword }) => usesPassword).map(({ name }) => name)
   return [
-    ...[...new Set(namesakes.map(({ name }) => name))].map(
+    ...[...new Set(namedLikeMembers.map(({ name }) => name))].map(
       (name) =>
         `${name} is the common name of the members' certificates, so etcd cannot tell that client from a member; give it another name in client-certificates`,
     ),

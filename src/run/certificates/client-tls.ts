@@ -14,7 +14,7 @@ const CERTIFICATE_HOURS = 1
 /**
  * Returns TLS client credentials that every member accepts: newly issued from the CA, or else `client-cert`.
  * Undefined if neither fits, or a member serves plain HTTP. `memberCas` has each member's CA file as PEM,
- * empty if unknown: during a CA change, members may still trust or use only the old CA.
+ * empty if unknown: during a CA rotation, members may still trust or use only the old CA.
  */
 export const clientTls = async (
   { inputs, startedAt, keepSecret }: Pick<Run, 'inputs' | 'startedAt' | 'keepSecret'>,

@@ -57,7 +57,7 @@ export const observedPems = (
 }
 
 /** Records the days until the first expiry, and warns of a due renewal unless the health rule did. */
-export const noteCertificateDays = (run: Run, pems: readonly MemberPems[]): void => {
+export const recordCertificateExpiry = (run: Run, pems: readonly MemberPems[]): void => {
   const days = certificateDaysLeft(pems, run.startedAt)
   if (days === undefined) return
   run.progress.certificateDaysLeft = days

@@ -9,7 +9,7 @@ import type { Run } from '../run.js'
 /** The time limit of `ca-sign-command`, which may have to ask a remote service. */
 const SIGN_TIMEOUT_MS = 60_000
 
-export interface ToSign {
+export interface PairRequest {
   readonly holder: { readonly member: string } | { readonly client: string }
   readonly request: CertificateRequest
 }
@@ -21,7 +21,7 @@ export interface ToSign {
 export const signWithCommand = async (
   run: Run,
   issuer: Issuer,
-  { holder, request }: ToSign,
+  { holder, request }: PairRequest,
 ): Promise<CertificatePair> => {
   const { desired, commands } = run.inputs
   const { certificates } = desired
@@ -51,7 +51,7 @@ export const signWithCommand = async (
 }
 
 /** Generates a key and a certificate, signed with `ca-key` or by `ca-sign-command`. Throws Failure. */
-export const issuePair = async (run: Run, { holder, request }: ToSign): Promise<CertificatePair> => {
+export const issuePair = async (run: Run, { holder, request }: PairRequest): Promise<CertificatePair> => {
   const { desired, authority, issuer } = run.inputs
   if (issuer) return signWithCommand(run, issuer, { holder, request })
   if (!authority) {

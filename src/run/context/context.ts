@@ -1,15 +1,18 @@
-import type { Canary } from '../../apply/canary.js'
+// Connects the stages and the engine to a run: builds their contexts, the SSH driver, the policy and the
+// listener.
+
+import type { WriteProbe } from '../../apply/write-probe.js'
 import type { ApplyContext, StageContext } from '../../apply/context.js'
 import { sshDriver } from '../../apply/ssh-driver.js'
-import { rollTask } from '../../apply/tasks.js'
+import { rollingRestartTask } from '../../apply/tasks.js'
 import { sshTurnMarkers } from '../../apply/turn-markers.js'
 import { stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
 import type { PhaseSpan } from '../../cluster/roll/phase.js'
-import { type Engine, ROLL_RULES } from '../../engine/engine.js'
-import type { RollListener, RollPolicy, RollTask, TurnMarkers } from '../../engine/port.js'
-import { RollFailure } from '../../engine/stop.js'
+import { type Engine, DEFAULT_RULES } from '../../engine/engine.js'
+import type { RolloutListener, RolloutPolicy, RolloutTask, TurnMarkers } from '../../engine/driver.js'
+import { RolloutFailure } from '../../engine/rollout-failure.js'
 import { requestTimeoutMs } from '../../etcd/api/etcdctl.js'
 import { atCurrentAddress } from '../../etcd/settings/settings.js'
 import { errorSentence, type StateFacts } from '../../failure.js'
@@ -25,33 +28,33 @@ import { encryptStream } from '../../runner/files.js'
 import { mustHurry } from '../../time/abort.js'
 import { formatTimeOfDay } from '../../time/format.js'
 import { clientTls } from '../certificates/client-tls.js'
-import { WIND_UP_MS } from '../ending/cancel.js'
+import { SHUTDOWN_MS } from '../ending/cancel.js'
 import { showLastStart } from '../ending/why-it-failed.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import { hookStepOf, runRestoreHook, runTurnHook } from './hooks.js'
 import { makeMaterials } from './materials.js'
-import { preparationProbe, startWriteProbe, type WriteProbe } from './write-probe.js'
+import { preparationProbe, startRolloutProbe, type RolloutProbe } from './rollout-probe.js'
 
-interface Turn {
+interface TurnGap {
   readonly name: string
   readonly ms: number
 }
 
 /**
  * Returns a listener that shows the engine's progress in the log and records it for the report. It logs one
- * line when a member's turn is over. `turns` ends the last turn, and returns the longest pause in writes
- * during the work on each member.
+ * line when a member's turn is over. `turns` ends the last turn, and returns the longest write gap of each
+ * turn.
  */
-export const rollListener = (
+export const rolloutListener = (
   run: Run,
-  canary: Canary | undefined,
-  task: Pick<RollTask, 'act' | 'members'>,
-): { readonly listener: RollListener; readonly turns: () => readonly Turn[] } => {
-  let doing = ''
-  let turn = ''
+  writeProbe: WriteProbe | undefined,
+  task: Pick<RolloutTask, 'act' | 'members'>,
+): { readonly listener: RolloutListener; readonly turns: () => readonly TurnGap[] } => {
+  let activity = ''
+  let currentMember = ''
   let spans: PhaseSpan[] = []
   let wasDown = false
-  const turns: Turn[] = []
+  const turns: TurnGap[] = []
   const endTurn = (member: string, gapMs: number | undefined): void => {
     if (gapMs !== undefined) turns.push({ name: member, ms: gapMs })
     const line = turnLine({
@@ -67,29 +70,29 @@ export const rollListener = (
     if (line !== undefined) run.ci.info(line)
   }
   const switchTurn = (member: string): void => {
-    if (member === turn) return
-    const gapMs = canary?.turn()
-    if (turn !== '') endTurn(turn, gapMs)
-    turn = member
+    if (member === currentMember) return
+    const gapMs = writeProbe?.takeTurnGap()
+    if (currentMember !== '') endTurn(currentMember, gapMs)
+    currentMember = member
     spans = []
   }
-  const listener: RollListener = {
+  const listener: RolloutListener = {
     began: (member, phase) => {
       switchTurn(member)
       if (phase === 'restart')
         wasDown = run.progress.lastSeen?.find((seen) => seen.member === member)?.version === ''
-      doing = describePhase({ member, phase })
+      activity = describePhase({ member, phase })
       run.live.clear()
-      run.live.set(doing)
+      run.live.set(activity)
     },
-    waiting: (reason) => run.live.set(reason === '' ? doing : `${doing}: ${reason}`),
+    waiting: (reason) => run.live.set(reason === '' ? activity : `${activity}: ${reason}`),
     ended: (span) => {
       run.live.clear()
       spans.push(span)
       const rounded = { ...span, from: Math.round(span.from), to: Math.round(span.to) }
       run.progress.phases = [...(run.progress.phases ?? []), rounded]
     },
-    looked: ({ members }) => {
+    observed: ({ members }) => {
       run.progress.lastSeen = members.map(({ name, status, ready, activeState, subState }) => ({
         member: name,
         version: status?.version ?? '',
@@ -101,7 +104,7 @@ export const rollListener = (
     defragmented: (sizes) => {
       run.progress.defragmented = [...(run.progress.defragmented ?? []), sizes]
     },
-    leftOut: (text) => {
+    skipped: (text) => {
       run.ci.warning(text)
       run.progress.leftOut = [...(run.progress.leftOut ?? []), text]
     },
@@ -119,16 +122,16 @@ export const rollListener = (
 /** Time between two observations of the cluster, in milliseconds. */
 const POLL_MS = 100
 /** The time after a cancel that the current member gets before it is rolled back. */
-const CANCEL_GRACE_MS = WIND_UP_MS / 2
+const CANCEL_GRACE_MS = SHUTDOWN_MS / 2
 const REPORT_MS = 1500
-const CANCEL_DEADLINE_MS = WIND_UP_MS - REPORT_MS
+const CANCEL_DEADLINE_MS = SHUTDOWN_MS - REPORT_MS
 
 export interface EngineHosts {
   readonly observed: Observed
   readonly turns: TurnMarkers
-  /** Sites whose sessions survive a cancel, because work in progress must be finished or reverted. */
+  /** Sites whose sessions survive a cancel, because work in progress must be finished or rolled back. */
   readonly cleanupSites: readonly Site[]
-  /** Members that this run has already reverted because an earlier run left them unconfirmed. */
+  /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** PEM of the CA file of each member, as it was when the plan was made. */
   readonly memberCas: readonly string[]
@@ -139,12 +142,12 @@ export interface EngineHosts {
   /** Members of the task that are down and are not queried. */
   readonly gone?: readonly Member[] | undefined
   /** The write probe, if it has been running since the preparation. */
-  readonly prepared?: WriteProbe | undefined
+  readonly prepared?: RolloutProbe | undefined
 }
 
 /**
  * Runs an engine on the real hosts, with the user's member hooks, and records its progress. Throws
- * RollFailure.
+ * RolloutFailure.
  */
 export const runEngine = async <T>(
   run: Run,
@@ -159,18 +162,18 @@ export const runEngine = async <T>(
     gone = [],
     prepared,
   }: EngineHosts,
-  task: RollTask,
+  task: RolloutTask,
   engine: Engine<T>,
-  rules = ROLL_RULES,
+  rules = DEFAULT_RULES,
 ): Promise<T> => {
   const { desired } = run.inputs
   const cleanupSites = all.filter(({ member }) => desired.members.some(({ name }) => name === member))
   const tls = await clientTls(run, memberCas, all)
   const gateways = openGateways(desired, cleanupSites, tls)
   const loopbacks = new Map(cleanupSites.map((site) => [site.member, keptLoopback(site)]))
-  const probe = prepared ?? (await startWriteProbe(run, task, { sites: cleanupSites, tls, places }))
-  const canary = probe?.canary
-  const recorder = rollListener(run, canary, task)
+  const probe = prepared ?? (await startRolloutProbe(run, task, { sites: cleanupSites, tls, places }))
+  const writeProbe = probe?.writeProbe
+  const recorder = rolloutListener(run, writeProbe, task)
   // An open connection cannot verify a new certificate. The renewed member is therefore queried with etcdctl,
   // which connects for each call.
   let renewedMember = ''
@@ -183,12 +186,12 @@ export const runEngine = async <T>(
       sites: cleanupSites,
       gatewayOf: (name) => (name === renewedMember ? undefined : gateways.readerFor(name)),
       loopbackOf: (name) => loopbacks.get(name),
-      run: { url: run.place.runUrl, actor: run.place.actor },
+      run: { url: run.environment.runUrl, actor: run.environment.actor },
       turns,
       hook: (when, member) =>
         runTurnHook(run, when, member, { observed, task, unfinished: turns.unfinished }),
-      writeGap: () => canary?.limitedGap(),
-      lastWords: (site) => showLastStart(run, site),
+      writeGap: () => writeProbe?.limitedGap(),
+      readExitReason: (site) => showLastStart(run, site),
       say: (line) => run.ci.info(line),
     })
     const swap = (member: string): Promise<void> => {
@@ -197,14 +200,14 @@ export const runEngine = async <T>(
     }
     return await engine(
       { ...task, undone },
-      rollPolicy(run),
+      rolloutPolicy(run),
       { ...driver, swap },
       run.signal,
       rules,
       recorder.listener,
     )
   } catch (error) {
-    if (error instanceof RollFailure && hookStepOf(task.act) === 'roll') run.progress.roll = error.result
+    if (error instanceof RolloutFailure && hookStepOf(task.act) === 'roll') run.progress.roll = error.result
     throw error
   } finally {
     gateways.close()
@@ -214,7 +217,7 @@ export const runEngine = async <T>(
   }
 }
 
-export const rollPolicy = ({ inputs: { desired }, signal }: Run): RollPolicy => ({
+export const rolloutPolicy = ({ inputs: { desired }, signal }: Run): RolloutPolicy => ({
   timeoutMs: desired.health.timeoutMs,
   soakMs: desired.roll.soakMs,
   maxWriteGapMs: desired.roll.maxWriteGapMs,
@@ -236,7 +239,7 @@ export interface StepContext {
   readonly sites: readonly Site[]
   /** Sites whose sessions survive a cancel. */
   readonly cleanupSites: readonly Site[]
-  /** Members that this run reverted because an earlier run left them unconfirmed. Stages append to it. */
+  /** Members that this run rolled back because an earlier run left them unconfirmed. Stages append to it. */
   readonly undone: string[]
   /** The state to report if this step fails before it changes anything, as one clause. */
   readonly untouched: StateFacts
@@ -250,7 +253,7 @@ const plannedUnit = ({ units }: ReadyPlan, { name }: Member): PlannedUnit => {
 }
 
 export const createStageContext = (
-  { ci, progress, place, inputs, live, signal, startedAt, part }: Run,
+  { ci, progress, environment, inputs, live, signal, startedAt, group }: Run,
   hosts: Pick<StageContext, 'observed' | 'hosts' | 'cleanupSites'>,
 ): StageContext => ({
   ...hosts,
@@ -258,14 +261,15 @@ export const createStageContext = (
   live,
   signal,
   startedAt,
-  part,
+  group,
   say: (line) => ci.info(line),
   debug: (line) => ci.debug(line),
   notice: (text) => ci.notice(text),
   warn: (message) => ci.warning(message),
   audit: ({ member, site }, what) =>
-    writeAuditEntry(site, { what, run: place.runUrl, actor: place.actor }).catch((error: unknown) =>
-      ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
+    writeAuditEntry(site, { what, run: environment.runUrl, actor: environment.actor }).catch(
+      (error: unknown) =>
+        ci.info(`${member.name}: could not write the audit line to its journal: ${errorSentence(error)}`),
     ),
   markChanged: (stage) => {
     progress.changed = true
@@ -280,9 +284,9 @@ export const createApplyContext = (
   { observed, sites, cleanupSites, undone, untouched: unchangedState }: StepContext,
 ): ApplyContext => {
   const { progress, inputs } = run
-  // The observed process says nothing about a member that this step has restarted or set up again.
+  // The observed address is outdated for a member that this step has restarted or set up again.
   const restarted = new Set<string>()
-  const placeOf = (member: Member): Member => {
+  const locate = (member: Member): Member => {
     const host = observed.hosts.find((candidate) => candidate.member === member.name)
     return host && !restarted.has(member.name) ? atCurrentAddress(member, host) : member
   }
@@ -298,19 +302,24 @@ export const createApplyContext = (
     return {
       ...known,
       get currentMember() {
-        return placeOf(member)
+        return locate(member)
       },
     }
   })
-  const oldPlaces = (members: readonly Member[]): readonly Member[] =>
-    members.filter((member) => placeOf(member) !== member).map(placeOf)
+  const atOldAddresses = (members: readonly Member[]): readonly Member[] =>
+    members.filter((member) => locate(member) !== member).map(locate)
   const preparation = preparationProbe(async () => {
     const { members } = inputs.desired
     const joining = membersIn(plan.stages, 'join')
     const serving = cleanupSites.filter(({ member }) => !joining.includes(member))
     const tls = await clientTls(run, memberCas, cleanupSites)
-    const task = rollTask({ desired: inputs.desired, observed, plan })
-    return startWriteProbe(run, task, { sites: serving, tls, places: oldPlaces(members), isEarly: true })
+    const task = rollingRestartTask({ desired: inputs.desired, observed, plan })
+    return startRolloutProbe(run, task, {
+      sites: serving,
+      tls,
+      places: atOldAddresses(members),
+      isEarly: true,
+    })
   })
   return {
     ...createStageContext(run, { observed, hosts, cleanupSites }),
@@ -320,10 +329,10 @@ export const createApplyContext = (
     unchangedState,
     materials: makeMaterials(run),
     restoreHook: (when, member) => runRestoreHook(run, when, member, observed),
-    seal: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
-    runEngine: (task, engine, rules, { asked: members, gone } = { asked: inputs.desired.members }) => {
-      const narrowed = runFor(run, { ...inputs.desired, members })
-      const places = oldPlaces(members)
+    encrypt: (plain) => encryptStream(inputs.desired.snapshot.encryptTo, plain),
+    runEngine: (task, engine, rules, { checked: members, gone } = { checked: inputs.desired.members }) => {
+      const narrowed = withDesired(run, { ...inputs.desired, members })
+      const places = atOldAddresses(members)
       const prepared = preparation.handOver()
       const turns = turnMarkersFor({ task, members: [...members, ...(gone ?? [])] })
       return runEngine(
@@ -334,17 +343,17 @@ export const createApplyContext = (
         rules,
       )
     },
-    keep: {
+    record: {
       snapshot: (taken) => {
         progress.snapshot = taken
       },
-      rolled: (result) => {
+      rollout: (result) => {
         progress.roll = result
         for (const name of result.rolled) restarted.add(name)
       },
       joining: (members) => members.forEach((name) => restarted.add(name)),
       downtime: (ms) => void (progress.downtimeMs = ms),
-      putBack: (members) => void undone.push(...members),
+      rolledBack: (members) => void undone.push(...members),
     },
   }
 }

@@ -1,7 +1,7 @@
 /** Runs the user's commands `before-member` and `after-member` on the runner. */
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
-import type { RollTask, TurnMarkers } from '../../engine/port.js'
+import type { RolloutTask, TurnMarkers } from '../../engine/driver.js'
 import { type Hook, runHook } from '../../runner/shell.js'
 import type { Run } from '../run.js'
 
@@ -10,8 +10,8 @@ const HOOK_MS = 600_000
 type When = 'before' | 'after'
 
 /** The value of `ETCD_DEPLOY_STEP`. */
-type Step = 'roll' | 'reboot' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
-const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
+type HookStep = 'roll' | 'reboot' | 'defrag' | 'join' | 'remove' | 'move' | 'restore'
+const STEPS: Readonly<Record<NonNullable<RolloutTask['act']>, HookStep>> = {
   roll: 'roll',
   renew: 'roll',
   restart: 'roll',
@@ -22,16 +22,16 @@ const STEPS: Readonly<Record<NonNullable<RollTask['act']>, Step>> = {
   move: 'move',
 }
 
-type HookVariables = Pick<Hook, 'version'> & { readonly step: Step }
+type HookVariables = Pick<Hook, 'version'> & { readonly step: HookStep }
 
-export const hookStepOf = (act: RollTask['act'] = 'roll'): Step => STEPS[act]
+export const hookStepOf = (act: RolloutTask['act'] = 'roll'): HookStep => STEPS[act]
 
 /** Returns whether the hook is set. Throws Failure if it fails or runs for more than ten minutes. */
 const runMemberHook = async (
   run: Run,
   when: When,
   member: Member,
-  about: HookVariables,
+  variables: HookVariables,
 ): Promise<boolean> => {
   const { beforeMember, afterMember } = run.inputs.desired.roll
   const command = when === 'before' ? beforeMember : afterMember
@@ -40,7 +40,7 @@ const runMemberHook = async (
     name: `${when}-member`,
     member: member.name,
     endpoint: member.clientUrl,
-    ...about,
+    ...variables,
     timeoutMs: HOOK_MS,
     log: (line) => run.ci.info(line),
     signal: run.signal,
@@ -53,7 +53,7 @@ const installedVersion = ({ hosts }: Observed, name: string): string | undefined
 
 export interface HookTurn {
   readonly observed: Observed
-  readonly task: RollTask
+  readonly task: RolloutTask
   readonly unfinished: TurnMarkers['unfinished']
 }
 

@@ -1,8 +1,8 @@
 import { stat } from 'node:fs/promises'
-import { type Issuing, newPairsOf } from '../../apply/adopted-pairs.js'
+import { type IssuingContext, issueNewPairs } from '../../apply/adopted-pairs.js'
 import type { ApplyContext, CertificatePair, Materials, ReleaseArchive } from '../../apply/context.js'
 import { issuePairFiles } from '../../apply/member-setup.js'
-import { firstPairOf } from '../../apply/stages/tls-files.js'
+import { issueFirstPair } from '../../apply/stages/tls-files.js'
 import type { Member } from '../../cluster/member.js'
 import { archOfMachine } from '../../etcd/releases/release.js'
 import { Failure, NOTHING_CHANGED } from '../../failure.js'
@@ -19,20 +19,20 @@ import type { Run } from '../run.js'
  * Has `ca-sign-command` sign all certificates for these stages before they run, because the command can fail
  * unpredictably. Does nothing with `ca-key`, which signs each certificate when it is needed. Throws Failure.
  */
-export const signAhead = async (
+export const signCertificatesInAdvance = async (
   run: Run,
   stages: readonly Stage[],
-  context: Issuing & Pick<ApplyContext, 'hosts'>,
+  context: IssuingContext & Pick<ApplyContext, 'hosts'>,
 ): Promise<void> => {
   const members = certifiedIn(stages)
   if (!run.inputs.issuer || members.length === 0) return
-  await run.part(`Have the certificates of ${count(members.length, 'member')} signed`, async () => {
+  await run.group(`Have the certificates of ${count(members.length, 'member')} signed`, async () => {
     const waiting = context.hosts.filter(({ member }) => members.includes(member.name))
     const outcomes = await Promise.allSettled(
       waiting.map((host) => {
-        if (membersIn(stages, 'tls-files').includes(host.member.name)) return firstPairOf(context, host)
+        if (membersIn(stages, 'tls-files').includes(host.member.name)) return issueFirstPair(context, host)
         const copy = membersIn(stages, 'join').includes(host.member.name) && host.unit().setup?.copy
-        return copy ? issuePairFiles(context, host, copy) : newPairsOf(context, host)
+        return copy ? issuePairFiles(context, host, copy) : issueNewPairs(context, host)
       }),
     )
     const failed = outcomes.find((outcome) => outcome.status === 'rejected')

@@ -1,12 +1,12 @@
-import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
+import { applyStages, removeAbandonedFiles } from '../../apply/apply-stages.js'
 import type { Site } from '../../host/site.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import type { Stage } from '../../plan/stage.js'
 import { createApplyContext, type StepContext } from '../context/context.js'
-import { signAhead } from '../context/materials.js'
+import { signCertificatesInAdvance } from '../context/materials.js'
 import type { Run } from '../run.js'
 import { credentialsFor } from './credentials.js'
-import { rateSandboxes } from './sandbox.js'
+import { withSandboxRatings } from './sandbox.js'
 
 export interface StepToApply extends StepContext {
   readonly plan: ReadyPlan
@@ -18,14 +18,14 @@ export interface StepToApply extends StepContext {
   readonly verify: () => Promise<void>
 }
 
-/** Removes what dead runs have left, and applies a step of `deploy` or `defrag`. Throws Failure. */
+/** Removes what killed runs have left, and applies a step of `deploy` or `defrag`. Throws Failure. */
 export const applyStep = async (run: Run, step: StepToApply): Promise<void> => {
   const { plan, stages, sitesBefore, verify, ...hosts } = step
   const credentials = await credentialsFor(run, stages, hosts.untouched)
   const context = { ...createApplyContext(run, plan, hosts), verify, credentials }
   await removeAbandonedFiles(context)
-  await signAhead(run, stages, context)
-  await rateSandboxes(run, stages, { before: sitesBefore, after: hosts.sites }, () =>
-    carryOut(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
+  await signCertificatesInAdvance(run, stages, context)
+  await withSandboxRatings(run, stages, { before: sitesBefore, after: hosts.sites }, () =>
+    applyStages(run.inputs.desired.operation === 'defrag' ? 'defrag' : 'deploy', stages, context),
   )
 }

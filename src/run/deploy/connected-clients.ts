@@ -10,8 +10,8 @@ import { allStages, type ReadyPlan, stepsIn } from '../../plan/plan.js'
 import { pendingTlsSteps } from '../../plan/tls/steps.js'
 import type { Run } from '../run.js'
 
-/** Returns what cannot be known about the clients that a plan may lock out; undefined if there are none. */
-export const unknownAboutClients = (
+/** If the plan may lock clients out, returns a clause on what a list of connected clients cannot show. */
+export const clientLockoutCaveat = (
   { inputs }: Run,
   observed: Observed,
   plan: ReadyPlan,
@@ -20,20 +20,20 @@ export const unknownAboutClients = (
     return 'etcd does not report which CA they use'
   if (pendingTlsSteps(inputs.desired, observed).includes('close'))
     return 'nothing shows which of them use plain HTTP, and those that connect only now and then are missing'
-  const switchesOn = allStages(plan).some(
+  const enablesAuthentication = allStages(plan).some(
     (stage) => stage.kind === 'authentication' && stage.items.some(({ isOn }) => isOn),
   )
-  return switchesOn && observed.cluster ? 'etcd does not report whether they log in' : undefined
+  return enablesAuthentication && observed.cluster ? 'etcd does not report whether they log in' : undefined
 }
 
 /**
  * Logs the clients that are connected now, to help find all of them before a change that may lock some out.
- * `unknown` is a clause on what the list cannot show. Never rejects.
+ * Never rejects.
  */
 export const logConnectedClients = async (
   run: Run,
   sites: readonly Site[],
-  unknown: string,
+  caveat: string,
 ): Promise<void> => {
   const { desired } = run.inputs
   const { members } = desired
@@ -45,7 +45,7 @@ export const logConnectedClients = async (
       ),
     ),
   )
-  run.ci.info(`Clients connected now (${unknown}):`)
+  run.ci.info(`Clients connected now (${caveat}):`)
   for (const { member, seen, why } of replies) {
     run.ci.info(`  ${member}: ${seen === undefined ? `not known: ${why}` : describeClients(seen, members)}`)
   }

@@ -1,4 +1,4 @@
-/** What the declared users log in with while a deploy tries them. */
+/** The credentials with which a deploy tests the logins of the declared users. */
 import type { Credential, DeclaredUser } from '../../cluster/auth/users.js'
 import { Failure, type StateFacts } from '../../failure.js'
 import { clientSubject, issueClientCertificate } from '../../pki/issue.js'
@@ -6,12 +6,12 @@ import { membersIn, type Stage } from '../../plan/stage.js'
 import { issuePair } from '../certificates/issue.js'
 import type { Run } from '../run.js'
 
-/** Checks whether these stages try the login of a user that a certificate names, which must be signed. */
-export const triesCertificates = ({ inputs }: Pick<Run, 'inputs'>, stages: readonly Stage[]): boolean =>
+/** Checks whether these stages test the login of a certificate user, which needs a signed certificate. */
+export const testsCertificateLogins = ({ inputs }: Pick<Run, 'inputs'>, stages: readonly Stage[]): boolean =>
   membersIn(stages, 'logins').length > 0 && (inputs.desired.users ?? []).some((user) => !user.usesPassword)
 
-/** Issues a certificate that serves only to try a user's login; undefined if the run cannot sign. */
-const trialPairFor = async (run: Run, { name, usesPassword }: DeclaredUser): Promise<Credential['pair']> => {
+/** Issues a certificate that is only used to test a user's login; undefined if the run cannot sign. */
+const issueTestPair = async (run: Run, { name, usesPassword }: DeclaredUser): Promise<Credential['pair']> => {
   const { authority, issuer, desired } = run.inputs
   if (issuer) {
     const request = {
@@ -29,8 +29,8 @@ const trialPairFor = async (run: Run, { name, usesPassword }: DeclaredUser): Pro
 }
 
 /**
- * Returns the password of each declared user, and a certificate if these stages try the logins over TLS. They
- * are made before the first stage, because signing can fail. Throws Failure, with `state`.
+ * Returns the password of each declared user, and a certificate if these stages test the logins over TLS.
+ * Certificates are issued before the first stage, because signing can fail. Throws Failure, with `state`.
  */
 export const credentialsFor = async (
   run: Run,
@@ -45,7 +45,7 @@ export const credentialsFor = async (
   for (const user of desired.users ?? []) {
     const password = () =>
       user.name === desired.etcdUser ? secrets.etcdPassword : (secrets.userPasswords.get(user.name) ?? '')
-    const pair = await (needsPairs ? trialPairFor(run, user) : undefined)?.catch((error: unknown) => {
+    const pair = await (needsPairs ? issueTestPair(run, user) : undefined)?.catch((error: unknown) => {
       throw error instanceof Failure ? error.withState(state) : error
     })
     credentials.push({ user, ...(user.usesPassword && { password }), ...(pair && { pair }) })

@@ -21,7 +21,7 @@ import type { Run } from '../run.js'
 import { approvedPlan, digestOfRun } from './expected-plan.js'
 import { releaseAdvice } from './release-advice.js'
 
-/** The step that is carried out next: the first one of `plan`. */
+/** The step to apply next: the first one of `plan`. */
 export interface Decision {
   readonly plan: ReadyPlan
   readonly target: Target
@@ -36,50 +36,50 @@ export const planFrom = ({ inputs, startedAt }: Run, observed: Observed): PlanFo
   planRun(inputs.desired, observed, { now: startedAt, newToken: randomBytes(16).toString('hex') })
 
 /**
- * Plans the next step and prints it. Publishes the plan if it is the first, is blocked, or differs from what
- * the previous step, `done`, showed. Throws Failure if blocked or beyond `expect-plan`. Cleanups need no
- * approval.
+ * Plans the next step and prints it. Publishes the whole plan if it is the first, is blocked, or differs from
+ * what was shown at the `previous` step. Throws Failure if it is blocked or `expect-plan` does not approve
+ * it. Cleaning up after an earlier run needs no approval.
  */
 export const decideNextStep = (
   run: Run,
   observed: Observed,
-  done?: Decision,
+  previous?: Decision,
   planned = planFrom(run, observed),
 ): Decision => {
-  const asked = run.inputs.desired
+  const requested = run.inputs.desired
   const { plan, target } = planned
   if (plan.kind === 'blocked') {
     publishPlan(run, observed, planned)
-    throw blockedFailure(plan, describeStateBeforeStep(done?.plan))
+    throw blockedFailure(plan, describeStateBeforeStep(previous?.plan))
   }
   const decision = { plan, target, remaining: plan.steps?.slice(1) ?? [] }
   const leftovers = stagesBeforeReplan(plan.stages)
-  if (asked.mode === 'do' && leftovers.length < plan.stages.length) {
-    // This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. Leaving
-    // it to a host's timer is no alternative, because the last member of a minor upgrade cannot go back.
+  if (requested.mode === 'do' && leftovers.length < plan.stages.length) {
+    // This needs no approval: it ends an earlier run's work, and the plan is known only afterwards. It cannot
+    // be left to a host's timer, because the last member of a minor upgrade cannot be rolled back.
     for (const { title, reason } of stageLines(leftovers)) run.ci.info(`${title}: ${reason}`)
     run.ci.info('the rest is planned after that')
     return decision
   }
   const isShownLater = run.inputs.asksAgain === true && run.progress.changed
-  if (done === undefined) {
+  if (previous === undefined) {
     const approved = approvedPlan(run, observed, { plan, target })
     const digest =
       !approved && isShownLater ? '' : publishPlan(run, observed, { ...planned, plan: approved ?? plan })
-    if (!approved) throw refusedDigestFailure(plan, digest, asked)
+    if (!approved) throw refusedDigestFailure(plan, digest, requested)
     return { ...decision, plan: approved, remaining: approved.steps?.slice(1) ?? [], isPublished: true }
   }
-  const comparison = compareWithShown(firstStep(plan, target), done.remaining)
+  const comparison = compareWithShown(firstStep(plan, target), previous.remaining)
   if (comparison.kind === 'as-shown') {
     const limited = limitedToShown(plan, comparison.match)
     printNextStep(run, firstStep(limited, target))
     return { plan: limited, target, remaining: comparison.remaining }
   }
-  if (done.plan.openEnd === undefined)
+  if (previous.plan.openEnd === undefined)
     for (const difference of comparison.differences)
       run.ci.info(`not in the plan that was shown: ${difference}`)
   if (!isShownLater) publishPlan(run, observed, planned)
-  if (asked.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, done.plan)
+  if (requested.expectPlan !== '') throw unapprovedStepFailure(comparison.differences, previous.plan)
   return { ...decision, isPublished: true }
 }
 
@@ -91,31 +91,39 @@ const printNextStep = ({ ci }: Run, step: RunStep): void => {
 }
 
 /**
- * Prints a plan, and keeps it for the outputs and the report. Returns its digest; empty if it is blocked.
- * What the run's last message says is not printed here: the obstacles of a blocked plan, and the summary if
- * the run only plans. The plan of a backup is debug output, because the backup logs each thing that it does.
+ * Prints a plan, and records it for the outputs and the report. Returns its digest; empty if it is blocked.
+ * Omits what the run's last message prints: the findings of a blocked plan, and the summary if the run only
+ * plans. The plan of a backup is debug output, because the backup logs each thing that it does.
  */
 export const publishPlan = (run: Run, observed: Observed, planned: PlanFor): string => {
   const { ci, inputs, progress, startedAt } = run
-  const [{ target }, { desired: asked, origins }] = [planned, inputs]
-  const plan = withOrigins(withHostNotices(planned.plan, asked, observed), { asked, observed, origins })
+  const [{ target }, { desired: requested, origins }] = [planned, inputs]
+  const plan = withOrigins(withHostNotices(planned.plan, requested, observed), {
+    asked: requested,
+    observed,
+    origins,
+  })
   progress.plan = shownPlan(plan)
-  progress.recorded = recordFacts(asked, observed, startedAt)
+  progress.recorded = recordFacts(requested, observed, startedAt)
   for (const line of planned.logLines) ci.info(line)
   const running = observed.cluster?.statuses?.map(({ version }) => version) ?? []
-  if (plan.kind === 'blocked' && origins?.['version'] && staleVersionAdvice(asked.release.version, running))
+  if (
+    plan.kind === 'blocked' &&
+    origins?.['version'] &&
+    staleVersionAdvice(requested.release.version, running)
+  )
     ci.info(`version comes from ${origins['version']}`)
-  const advice = releaseAdvice(asked, observed, planned)
+  const advice = releaseAdvice(requested, observed, planned)
   if (advice !== undefined) ci.warning(advice)
   if (plan.kind === 'blocked') {
-    for (const warning of unfinishedTurnWarnings(asked, observed)) ci.warning(warning)
+    for (const warning of unfinishedTurnWarnings(requested, observed)) ci.warning(warning)
     return ''
   }
-  const print = asked.operation === 'backup' && asked.mode === 'do' ? ci.debug : ci.info
-  if (asked.mode !== 'plan') print(plan.summary)
-  for (const line of overviewLines(plan, asked)) print(line)
-  // A deploy gives the warnings of a later step when it gets there.
-  const steps = asked.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
+  const print = requested.operation === 'backup' && requested.mode === 'do' ? ci.debug : ci.info
+  if (requested.mode !== 'plan') print(plan.summary)
+  for (const line of overviewLines(plan, requested)) print(line)
+  // A deploy prints the warnings of a later step when it reaches that step.
+  const steps = requested.mode === 'plan' ? [plan, ...stepsIn(plan)] : [plan]
   for (const warning of mergeMessages(steps.flatMap(({ warnings = [] }) => warnings))) ci.warning(warning)
   for (const line of planDetailLines(plan)) print(line)
   const digest = digestOfRun(run, observed, { plan, target })

@@ -30,15 +30,15 @@ export const approvedPlan = (run: Run, observed: Observed, planned: Planned): Re
   return deletions && limitedTo(planned.plan, deletions)
 }
 
-/** Tries the plan that a job without `user-passwords` makes, which sets any password. */
+/** Checks the digest against the plan of a job without `user-passwords`, which sets every password. */
 const approvedWithoutPasswords = (
   { inputs: { desired }, startedAt }: Run,
   observed: Observed,
 ): Deletions | undefined => {
-  const blind = withoutComparedPasswords(observed)
-  if (blind === undefined) return undefined
-  const { plan, target } = planRun(desired, blind, { now: startedAt })
+  const withoutPasswords = withoutComparedPasswords(observed)
+  if (withoutPasswords === undefined) return undefined
+  const { plan, target } = planRun(desired, withoutPasswords, { now: startedAt })
   return plan.kind === 'ready'
-    ? approvedDeletions(desired.expectPlan, { plan, target }, desired, blind)
+    ? approvedDeletions(desired.expectPlan, { plan, target }, desired, withoutPasswords)
     : undefined
 }

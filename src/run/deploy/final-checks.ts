@@ -8,21 +8,24 @@ import { touchesMembers } from '../../plan/plan-kind.js'
 import type { ReadyPlan } from '../../plan/plan.js'
 import { membersIn, replacesCa } from '../../plan/stage.js'
 import { certifiedIn } from '../../plan/stages/planners.js'
-import { noteCertificateDays, observedPems, readMemberPems } from '../certificates/expiry.js'
-import { gateOnHealth } from '../health/check.js'
+import { recordCertificateExpiry, observedPems, readMemberPems } from '../certificates/expiry.js'
+import { requireHealthy } from '../health/check.js'
 import { probeFromHosts, clientCollector } from '../health/client-collector.js'
 import { probeCommits } from '../health/commit-latency.js'
 import { readPeerLinks, requirePeerLinks } from '../health/peer-links.js'
 import { findRaftMismatches } from '../health/raft-members.js'
 import { readTimerOverSsh } from '../health/read-latency.js'
 import type { Run } from '../run.js'
-import { checkSettingsInForce, requireSettingsInForce } from './verify-settings.js'
+import { checkSettingsInEffect, requireSettingsInEffect } from './verify-settings.js'
 
 /**
  * Returns the result "no differences" if this step's rolling restart ended with a successful comparison of
  * the members' data, so that the final check can skip its own. Otherwise returns undefined.
  */
-const rollComparison = ({ progress, inputs }: Run, { stages }: ReadyPlan): DataCompared | undefined => {
+const comparisonAfterRestarts = (
+  { progress, inputs }: Run,
+  { stages }: ReadyPlan,
+): DataCompared | undefined => {
   const last = progress.phases?.at(-1)
   return membersIn(stages, 'roll', 'restart', 'reboot').length > 0 &&
     last?.phase === 'compare data' &&
@@ -50,37 +53,37 @@ export const finalChecks = (run: Run, { plan, observed, sites: all }: FinishedPl
     run.inputs.desired.members.some(({ name }) => name === member)
   const sites = all.filter(isMember)
   // These are slow and independent of the verdict, so they are read while the data is compared.
-  let replies: ReturnType<typeof readPeerLinks> | undefined
+  let peerLinks: ReturnType<typeof readPeerLinks> | undefined
   let certificates: ReturnType<typeof readMemberPems> | undefined
-  let effects: ReturnType<typeof checkSettingsInForce> | undefined
+  let settingsChecks: ReturnType<typeof checkSettingsInEffect> | undefined
   /** Throws Failure if the cluster is unhealthy, members cannot reach each other, or a setting is ignored. */
   const verify = async (): Promise<void> => {
     const startOtherReads = ({ endpoints }: HealthVerdict): void => {
       // A plan with nothing before its verdict may end a run whose earlier steps have started members.
       if (touchesMembers(plan) || ((plan.stages[0]?.kind ?? 'verify') === 'verify' && run.progress.changed))
-        effects = checkSettingsInForce(run, { plan, observed, sites }, endpoints)
+        settingsChecks = checkSettingsInEffect(run, { plan, observed, sites }, endpoints)
       if (plan.stages.length === 0) return
-      replies = readPeerLinks(endpoints, sites)
+      peerLinks = readPeerLinks(endpoints, sites)
       if (!changesTlsFiles(plan)) return
       certificates = readMemberPems(sites)
       // `close` gets the error. If the verdict fails, nothing awaits this promise.
       certificates.catch(() => undefined)
     }
     const collector = clientCollector(run, probeFromHosts(run, sites), {
-      compared: plan.stages.length === 0 ? observedComparison(observed) : rollComparison(run, plan),
+      compared: plan.stages.length === 0 ? observedComparison(observed) : comparisonAfterRestarts(run, plan),
       details: async ({ verdict }) => {
         startOtherReads(verdict)
         return findRaftMismatches(verdict, sites)
       },
     })
-    await gateOnHealth(run, { ...collector, timeReads: readTimerOverSsh(run.inputs.desired, sites) })
+    await requireHealthy(run, { ...collector, timeReads: readTimerOverSsh(run.inputs.desired, sites) })
     // If no member was started or got a new certificate, the plan has already warned about missing links.
-    if (touchesMembers(plan)) await requirePeerLinks(run, sites, replies)
-    requireSettingsInForce(run, (await effects) ?? [])
+    if (touchesMembers(plan)) await requirePeerLinks(run, sites, peerLinks)
+    requireSettingsInEffect(run, (await settingsChecks) ?? [])
   }
   const close = async (): Promise<void> => {
     if (plan.stages.length === 0) await verify()
-    noteCertificateDays(
+    recordCertificateExpiry(
       run,
       (await certificates) ??
         observed.hosts

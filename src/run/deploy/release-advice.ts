@@ -1,4 +1,4 @@
-/** What a plan says about the fixes that its release lacks. */
+/** Warns if the planned etcd release lacks important fixes. */
 import type { Desired } from '../../cluster/desired.js'
 import type { Observed } from '../../cluster/observed.js'
 import { isDowngrade, minorOf } from '../../cluster/version.js'
@@ -9,17 +9,18 @@ import type { PlanFor } from '../../plan/step.js'
 import { servedVersions } from '../../plan/state/versions.js'
 
 /**
- * The inputs have already warned about a `version` that is set. `releaseWarning` exempts the releases that
- * this action chooses by itself, so those get a warning only in the plan that brings them to the cluster.
+ * Returns the warning about the plan's release, if any. A `version` that is set has been checked with the
+ * inputs. `releaseWarning` exempts the releases that this action chooses by itself, so those get a warning
+ * only in the plan that installs them.
  */
 export const releaseAdvice = (
-  asked: Desired,
+  requested: Desired,
   observed: Observed,
   { plan, target }: PlanFor,
 ): string | undefined => {
-  const version = asked.release.version || target.release.version
+  const version = requested.release.version || target.release.version
   const warning = releaseWarning(version)
-  if (warning !== undefined) return asked.release.version === '' ? warning : undefined
+  if (warning !== undefined) return requested.release.version === '' ? warning : undefined
   const isNew = installs(plan, version) && !servedVersions(observed).includes(version)
   return isNew ? describeMissingFixes(version) : undefined
 }

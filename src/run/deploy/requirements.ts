@@ -1,4 +1,4 @@
-/** What a plan needs besides the planner's consent: no alarm, a CA, its releases, and progress. */
+/** Checks what a plan needs beyond the planner's own checks: no alarm, a CA, its releases, and progress. */
 import { withState } from '../../apply/context.js'
 import { keepsOtherLayout } from '../../cluster/observed-host.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -21,7 +21,7 @@ import { hostOf } from '../../plan/state/hosts.js'
 import { workFingerprint } from '../../plan/steps/digest.js'
 import { loadExecutors } from '../load-executors.js'
 import type { Run } from '../run.js'
-import { triesCertificates } from './credentials.js'
+import { testsCertificateLogins } from './credentials.js'
 
 /** Makes a run that only plans fail wherever the deploy would. Throws Failure. */
 export const requireDeployToPass = async (run: Run, observed: Observed, plan: ReadyPlan): Promise<void> => {
@@ -29,13 +29,13 @@ export const requireDeployToPass = async (run: Run, observed: Observed, plan: Re
   const { missingKeyWarning } = run.inputs
   if (missingKeyWarning && needsSigner(run.inputs, observed.hosts, allStages(plan)))
     run.ci.warning(missingKeyWarning)
-  mustBeWithoutAlarms(observed, plan)
+  requireNoAlarms(observed, plan)
   if (membersIn(plan.stages, ...UNBLOCKS_DEFRAG).length > 0)
     for (const warning of alarmsAfterRepair(observed.cluster)) run.ci.warning(warning)
   await checkReleases(run, plan, { observed, next: [], state: NOTHING_CHANGED })
 }
 
-/** Stages that finish work which blocks `defrag`, and which no timer may be left to roll back. */
+/** Stages that finish work which blocks `defrag`, and which cannot be left to a rollback timer. */
 const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'] as const
 
 /**
@@ -43,7 +43,7 @@ const UNBLOCKS_DEFRAG = ['restore-cancel', 'revert-authentication'] as const
  * ahead and end with an unhealthy cluster, so `plan` must fail too. A plan that starts stopped members or
  * unblocks `defrag` passes with a warning, because the alarm cannot be cleared before that.
  */
-export const mustBeWithoutAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
+export const requireNoAlarms = ({ cluster }: Observed, { stages }: Pick<ReadyPlan, 'stages'>): void => {
   if (membersIn(stages, 'disarm', 'start', ...UNBLOCKS_DEFRAG).length > 0) return
   const findings = alarmFindings(cluster)
   if (findings.length === 0) return
@@ -77,7 +77,7 @@ export const checkReleases = async (
   )
   if (archives.length === 0) return
   const materials = (await loadExecutors()).makeMaterials(run)
-  await run.part('Check the releases', () =>
+  await run.group('Check the releases', () =>
     Promise.all(archives.map(({ machine, version }) => materials.archiveFor(machine, version))).catch(
       (error: unknown) => {
         throw withState(error, state)
@@ -88,7 +88,7 @@ export const checkReleases = async (
 
 /**
  * Throws Failure if a run lacks `ca-cert`, or a deploy has nothing to sign certificates with. This action's
- * own clusters always need both, so that a lost secret shows long before a certificate is due. Other tools'
+ * own clusters always need both, so that a lost secret is noticed long before a certificate is due. Adopted
  * clusters need `ca-cert` only if they have a CA, and a signer only if `stages` issue a certificate.
  */
 export const requireCaInputs = (
@@ -106,8 +106,8 @@ export const requireCaInputs = (
 }
 
 const needsSigner = (inputs: Run['inputs'], hosts: Observed['hosts'], stages: readonly Stage[]): boolean => {
-  const isTheirs = hosts.some((host) => keepsOtherLayout(inputs.desired, host))
-  return !isTheirs || certifiedIn(stages).length > 0 || triesCertificates({ inputs }, stages)
+  const hasAdoptedMember = hosts.some((host) => keepsOtherLayout(inputs.desired, host))
+  return !hasAdoptedMember || certifiedIn(stages).length > 0 || testsCertificateLogins({ inputs }, stages)
 }
 
 /** The same work may be tried this often. A cluster without a quorum can be slow to show its effect. */
@@ -120,14 +120,14 @@ const MAX_ATTEMPTS = 3
 export const progressGuard = (): ((stages: readonly Stage[]) => void) => {
   const done = new Map<string, number>()
   return (stages) => {
-    const essence = workFingerprint(stages)
-    const times = done.get(essence) ?? 0
+    const fingerprint = workFingerprint(stages)
+    const times = done.get(fingerprint) ?? 0
     if (times === MAX_ATTEMPTS) {
       throw new Failure({
         what: 'the planned changes were made, but the same changes are still needed',
         ...retryAfter('check the journals of all members'),
       })
     }
-    done.set(essence, times + 1)
+    done.set(fingerprint, times + 1)
   }
 }

@@ -5,9 +5,9 @@ import type { Run } from '../run.js'
 
 /**
  * Runs `work`, and reports the rating of `systemd-analyze security` before and after it, for each member that
- * these stages hand over to a new layout.
+ * these stages move to a new layout.
  */
-export const rateSandboxes = async (
+export const withSandboxRatings = async (
   { ci, progress }: Run,
   stages: readonly Stage[],
   sites: Readonly<Record<'before' | 'after', readonly Site[]>>,

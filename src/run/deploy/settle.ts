@@ -1,4 +1,4 @@
-/** Observes a cluster again while the change of an earlier run may only make it look broken. */
+/** Observes a cluster again if it may only look broken because of an earlier run's unconfirmed change. */
 import type { Observed } from '../../cluster/observed.js'
 import { planRun } from '../../plan/make-plan.js'
 import { pause } from '../../time/abort.js'

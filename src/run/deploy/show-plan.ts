@@ -8,11 +8,11 @@ import { approvedPlan } from './expected-plan.js'
 
 /**
  * Prints a plan of one step and returns it. The report gets no facts to replay the plan, because it depends
- * on more than `observed`. Throws Failure if the plan is blocked, or is to be carried out while `expect-plan`
- * names another.
+ * on more than `observed`. Throws Failure if the plan is blocked, or is about to be applied and does not
+ * match `expect-plan`.
  */
 export const showPlan = (run: Run, observed: Observed, plan: Plan): Promise<ReadyPlan> =>
-  run.part('Plan', () => {
+  run.group('Plan', () => {
     const { desired } = run.inputs
     const target = { ...desired, waypoints: [], isFinal: true }
     const digest = publishPlan(run, observed, { plan, target, logLines: [] })

@@ -1,4 +1,4 @@
-/** The parts of one round of the loop in deploy.ts. `previous` is the step that the run applied last. */
+/** The parts of one iteration of the loop in deploy.ts. `previous` is the step that the run applied last. */
 import type { Observed } from '../../cluster/observed.js'
 import type { Site } from '../../host/site.js'
 import { describeStateBeforeStep } from '../../plan/blocked.js'
@@ -10,13 +10,13 @@ import { issueClientCertificates } from '../certificates/client-files.js'
 import { loadExecutors } from '../load-executors.js'
 import { sitesForStep } from '../locate/sites.js'
 import type { Observation } from '../observation.js'
-import { type Run, runFor } from '../run.js'
-import { logConnectedClients, unknownAboutClients } from './connected-clients.js'
+import { type Run, withDesired } from '../run.js'
+import { logConnectedClients, clientLockoutCaveat } from './connected-clients.js'
 import { type Decision, decideNextStep, planFrom } from './decide.js'
 import { finalChecks } from './final-checks.js'
 import { checkReleases, progressGuard, requireCaInputs } from './requirements.js'
 import { showUpgradeEvidence, withHistories } from './upgrade-evidence.js'
-import { requireTlsAsAsked } from './verify-tls.js'
+import { requireRequestedTls } from './verify-tls.js'
 
 /** A plan that is not approved yet, and the facts that it was made from. */
 interface Proposal {
@@ -25,17 +25,17 @@ interface Proposal {
 }
 
 /** Reads the facts that only some plans need, and plans the rest of the run. Throws Failure. */
-export const planStep = async (seen: Observation, previous?: Decision): Promise<Proposal> => {
-  const { run, sites } = seen
+export const planStep = async (observation: Observation, previous?: Decision): Promise<Proposal> => {
+  const { run, sites } = observation
   const { operation, mode } = run.inputs.desired
-  requireCaInputs(run, seen.observed)
-  const draft = planFrom(run, seen.observed)
+  requireCaInputs(run, observation.observed)
+  const draft = planFrom(run, observation.observed)
   const observed =
     operation === 'deploy'
-      ? await withHistories(seen.observed, sites, previous?.plan, draft.plan)
-      : seen.observed
+      ? await withHistories(observation.observed, sites, previous?.plan, draft.plan)
+      : observation.observed
   if (mode === 'plan') await showUpgradeEvidence(run, sites, observed, draft.plan)
-  const planned = observed === seen.observed ? draft : planFrom(run, observed)
+  const planned = observed === observation.observed ? draft : planFrom(run, observed)
   const takesSnapshot =
     planned.plan.kind === 'ready' && membersIn(allStages(planned.plan), 'snapshot').length > 0
   if (!takesSnapshot) return { observed, planned }
@@ -43,19 +43,19 @@ export const planStep = async (seen: Observation, previous?: Decision): Promise<
   return { observed: withSnapshots, planned: planFrom(run, withSnapshots) }
 }
 
-/** Prints a plan and returns its next step. Throws Failure if it is blocked or beyond `expect-plan`. */
+/** Prints a plan and returns its next step. Throws Failure if it is blocked or `expect-plan` rejects it. */
 export const approveStep = async (
   { run, sites }: Observation,
   { observed, planned }: Proposal,
   previous?: Decision,
 ): Promise<Decision> => {
   const decision = decideNextStep(run, observed, previous, planned)
-  const unknown = previous ? undefined : unknownAboutClients(run, observed, decision.plan)
-  if (unknown !== undefined) await logConnectedClients(run, sites, unknown)
+  const caveat = previous ? undefined : clientLockoutCaveat(run, observed, decision.plan)
+  if (caveat !== undefined) await logConnectedClients(run, sites, caveat)
   return decision
 }
 
-/** Checks whether a dead run has left files, which a deploy removes without a stage. */
+/** Checks whether a killed run has left files, which a deploy removes without a stage. */
 export const hasAbandonedFiles = ({ hosts }: Observed): boolean =>
   hosts.some(({ abandoned, hasNewData }) => abandoned || hasNewData)
 
@@ -70,27 +70,27 @@ interface AppliedStep {
   readonly wasCleanup: boolean
 }
 
-type ApplyStep = (seen: Observation, decision: Decision, previous?: Decision) => Promise<AppliedStep>
+type ApplyStep = (observation: Observation, decision: Decision, previous?: Decision) => Promise<AppliedStep>
 
 /** Returns the function that applies each step of one run. That function throws Failure. */
 export const newStepApplier = (): ApplyStep => {
-  const mustProgress = progressGuard()
+  const requireProgress = progressGuard()
   const undone: string[] = []
-  return async (seen, { plan, target, isPublished }, previous) => {
-    const { observed } = seen
+  return async (observation, { plan, target, isPublished }, previous) => {
+    const { observed } = observation
     const stages = stagesBeforeReplan(plan.stages)
     const untouched = describeStateBeforeStep(previous?.plan)
-    mustProgress(stages)
-    requireCaInputs(seen.run, observed, allStages(plan))
-    if (isPublished) await checkReleases(seen.run, plan, { observed, next: stages, state: untouched })
+    requireProgress(stages)
+    requireCaInputs(observation.run, observed, allStages(plan))
+    if (isPublished) await checkReleases(observation.run, plan, { observed, next: stages, state: untouched })
 
-    const run = runFor(seen.run, target)
-    const sites = sitesForStep(seen.sites, { target, stages, observed })
+    const run = withDesired(observation.run, target)
+    const sites = sitesForStep(observation.sites, { target, stages, observed })
     const checks = finalChecks(run, { plan, observed, sites })
     if (stages.length > 0 || hasAbandonedFiles(observed)) {
       const { applyStep } = await loadExecutors()
-      const cleanupSites = sitesForStep(seen.cleanupSites, { target, stages, observed })
-      const hosts = { observed, sitesBefore: seen.sites, sites, cleanupSites, undone, untouched }
+      const cleanupSites = sitesForStep(observation.cleanupSites, { target, stages, observed })
+      const hosts = { observed, sitesBefore: observation.sites, sites, cleanupSites, undone, untouched }
       await applyStep(run, { ...hosts, plan, stages, verify: checks.verify })
     }
     run.progress.undone = undone
@@ -102,6 +102,6 @@ export const newStepApplier = (): ApplyStep => {
 /** Checks the cluster after the last step, and then issues any client certificates. Throws Failure. */
 export const verifyAndFinish = async ({ run, sites, observed, checks }: AppliedStep): Promise<void> => {
   await checks.close()
-  await requireTlsAsAsked(run, sites, observed)
+  await requireRequestedTls(run, sites, observed)
   await issueClientCertificates(run, sites)
 }

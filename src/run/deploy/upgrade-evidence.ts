@@ -1,4 +1,4 @@
-/** Gathers how the members with a new version or new settings have fared, while a rollout is unfinished. */
+/** During an unfinished rollout, gathers the history and health of the members that were changed. */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
 import type { Observed } from '../../cluster/observed.js'
@@ -18,25 +18,25 @@ import { servedVersion } from '../../plan/state/versions.js'
 import { evidenceLines } from '../../report/upgrade-evidence.js'
 import { assessHealth } from '../health/check.js'
 import { hostCollector } from '../health/host-collector.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 
 /**
  * Adds the members' histories if an upgrade is unfinished, or if `next`, the plan without histories, changes
- * versions or settings or removes a member. Otherwise it asks no host. `done` is the run's previous step.
+ * versions or settings or removes a member. Otherwise it queries no host.
  */
 export const withHistories = async (
   observed: Observed,
   sites: readonly Site[],
-  done: ReadyPlan | undefined,
+  previous: ReadyPlan | undefined,
   next: Plan,
 ): Promise<Observed> => {
   const members = memberVersions(observed)
   // If the last old member is lost, only the plan shows that the others are ahead.
   const [completed] = next.kind === 'ready' ? completedUpgrades(stepsIn(next)) : []
-  const isLater = (version: string): boolean =>
+  const isNewer = (version: string): boolean =>
     members.some((other) => isDowngrade([version], other.version)) ||
     (completed !== undefined && !completed.isAssumed && compareMinors(version, `${completed.from}.0`) > 0)
-  if (!members.some(({ version }) => isLater(version)) && !dependsOnHistories(next)) return observed
+  if (!members.some(({ version }) => isNewer(version)) && !dependsOnHistories(next)) return observed
   const read = await Promise.all(
     members.flatMap(({ member, version }) =>
       sites.filter((site) => site.member === member).map((site) => readOrExplain(site, version)),
@@ -46,7 +46,7 @@ export const withHistories = async (
     .map(({ release }) => release)
     .filter(({ member, version, crashes = 0 }) =>
       members.some((now) => now.member === member && now.version === version)
-        ? isLater(version) || version === done?.upgrade?.to
+        ? isNewer(version) || version === previous?.upgrade?.to
         : crashes > 0,
     )
   const hasData = ({ member }: MemberHistory): boolean =>
@@ -85,8 +85,8 @@ export const showUpgradeEvidence = async (
   const histories = observed.histories ?? membersAhead(observed, lacking)
   if (histories.length === 0) return
   const { desired } = run.inputs
-  const members = membersAsTheyAre(desired, observed)
-  const once = runFor(run, {
+  const members = currentMembers(desired, observed)
+  const singleCheck = withDesired(run, {
     ...desired,
     members,
     operation: 'health',
@@ -94,9 +94,9 @@ export const showUpgradeEvidence = async (
     health: { ...desired.health, timeoutMs: 0 },
   })
   const health = await assessHealth(
-    once,
+    singleCheck,
     hostCollector(
-      once,
+      singleCheck,
       sites.filter(({ member }) => members.some(({ name }) => name === member)),
     ),
   ).then(
@@ -115,8 +115,8 @@ export const showUpgradeEvidence = async (
   for (const line of evidenceLines(evidence)) run.ci.info(line)
 }
 
-/** The check is about the present cluster. The inputs may also ask for other members, addresses or ports. */
-const membersAsTheyAre = (desired: Desired, { hosts, cluster }: Observed): readonly Member[] =>
+/** The check covers the cluster as it is, even if the inputs request other members, addresses or ports. */
+const currentMembers = (desired: Desired, { hosts, cluster }: Observed): readonly Member[] =>
   stayingAndLeavingMembers(desired).flatMap((member) => {
     const host = hosts.find((candidate) => candidate.member === member.name)
     const isListed = cluster?.members.some(({ name }) => name === member.name) ?? true

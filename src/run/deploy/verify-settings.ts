@@ -20,7 +20,7 @@ import type { Run } from '../run.js'
 
 const METRICS_MS = 3000
 
-export interface MemberEffects extends InForce {
+export interface MemberSettingsCheck extends InForce {
   readonly member: string
   readonly warnings: readonly Message[]
 }
@@ -34,7 +34,7 @@ interface Step {
 
 /**
  * Returns an adopted member's facts after a step, with the new config file if the step restarted it with one.
- * Undefined if not adopted, or if that file may not be the one that the member has read.
+ * Undefined if the member is not adopted, or may have read a different config file.
  */
 export const adoptedFilesAfterStep = (
   { operation, roll }: Desired,
@@ -55,11 +55,11 @@ export const adoptedFilesAfterStep = (
  * Compares each member's settings with the sockets and the quota that it really has. Returns each member's
  * errors, what could not be checked and, except in a deploy, warnings. Never rejects.
  */
-export const checkSettingsInForce = (
+export const checkSettingsInEffect = (
   { inputs: { desired } }: Run,
   step: Step,
   endpoints: readonly EndpointHealth[],
-): Promise<readonly MemberEffects[]> =>
+): Promise<readonly MemberSettingsCheck[]> =>
   Promise.all(
     step.sites.map(async (site) => {
       const { member } = site
@@ -69,7 +69,7 @@ export const checkSettingsInForce = (
         endpoints.find(({ name }) => name === member)?.dbSizeQuota || readQuota(site, METRICS_MS),
       ])
       const adopted = adoptedFilesAfterStep(desired, step, member)
-      // Without its variables, a setting that one of them makes would seem to be ignored.
+      // Without etcd's environment, a setting that a variable makes would seem to be ignored.
       const settings =
         running?.environment?.process && knownSettings({ ...running, ...(adopted && { adopted }) })
       // The plan of a deploy has warned already.
@@ -79,12 +79,15 @@ export const checkSettingsInForce = (
   )
 
 /**
- * Throws Failure if a member's setting is not in force. Logs the warnings, and adds to the verdict what could
- * not be checked.
+ * Throws Failure if a member's setting is not in effect. Logs the warnings, and adds to the verdict what
+ * could not be checked.
  */
-export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly MemberEffects[]): void => {
-  const merged = (pick: (one: MemberEffects) => readonly Message[]) =>
-    mergeMessages(effects.flatMap((one) => pick(one).map((text) => ofMember(one.member, text))))
+export const requireSettingsInEffect = (
+  { ci, progress }: Run,
+  results: readonly MemberSettingsCheck[],
+): void => {
+  const merged = (pick: (one: MemberSettingsCheck) => readonly Message[]) =>
+    mergeMessages(results.flatMap((one) => pick(one).map((text) => ofMember(one.member, text))))
   const notes = merged(({ unchecked }) => unchecked.map((what) => `could not check ${what}`)).map(
     renderMessage,
   )
@@ -92,7 +95,7 @@ export const requireSettingsInForce = ({ ci, progress }: Run, effects: readonly 
   if (progress.verdict && notes.length > 0)
     progress.verdict = { ...progress.verdict, notes: [...(progress.verdict.notes ?? []), ...notes] }
   for (const warning of merged(({ warnings }) => warnings)) ci.warning(warning)
-  const failed = effects.filter(({ faults }) => faults.length > 0)
+  const failed = results.filter(({ faults }) => faults.length > 0)
   if (failed.length === 0) return
   throw new Failure({
     what: 'a setting is not in effect',

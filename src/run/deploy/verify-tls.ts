@@ -1,6 +1,4 @@
-/**
- * Inspects the members at the end of a deploy with `tls`, to check that they serve what that input asks for.
- */
+/** Checks at the end of a deploy that the members serve TLS as the input `tls` requests. */
 import { isLoopbackAddress, applyDetours } from '../../cluster/addresses.js'
 import type { Desired } from '../../cluster/desired.js'
 import { isPlainUrl, type Member, type Socket, withScheme } from '../../cluster/member.js'
@@ -20,8 +18,8 @@ import { hostOf } from '../../plan/state/hosts.js'
 import { mergeSentences } from '../../report/plan-steps.js'
 import type { Run } from '../run.js'
 
-/** What was seen of one member, in clauses. */
-interface TlsSeen {
+/** The result for one member. Each entry is a clause. */
+interface TlsCheck {
   readonly faults: readonly string[]
   readonly unchecked: readonly string[]
 }
@@ -47,19 +45,19 @@ const socketsThatNeedTls = ({ etcd }: Desired, member: Member, host: HostObserve
 }
 
 /** Tries plain HTTP at each of the sockets, from the member's own host. */
-const seePlainHttpEnded = async (site: Site, sockets: readonly Socket[]): Promise<TlsSeen> => {
-  const ways = sockets.map(({ address, port }) => ({ address: applyDetours(site.detours, address), port }))
-  const answers = await askWithoutTls(site, ways)
+const checkPlainHttpRefused = async (site: Site, sockets: readonly Socket[]): Promise<TlsCheck> => {
+  const targets = sockets.map(({ address, port }) => ({ address: applyDetours(site.detours, address), port }))
+  const answers = await askWithoutTls(site, targets)
   const where = (answer: string): readonly string[] =>
     sockets.filter((_, at) => answers[at] === answer).map(({ address, port }) => `port ${port} of ${address}`)
   return {
-    faults: where('answers').map((place) => `it answers plain HTTP at ${place}`),
-    unchecked: where('unknown').map((place) => `whether plain HTTP is disabled at ${place}`),
+    faults: where('answers').map((socket) => `it answers plain HTTP at ${socket}`),
+    unchecked: where('unknown').map((socket) => `whether plain HTTP is disabled at ${socket}`),
   }
 }
 
-/** Asks a member with TLS at its client port, unless the health check has done that. */
-const seeTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsSeen> => {
+/** Queries a member's client port over TLS, unless the health check has done that. */
+const checkTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsCheck> => {
   if (!isPlainUrl(clientUrl)) return { faults: [], unchecked: [] }
   const endpoint = withScheme(clientUrl, 'https')
   if (!canQuery(site)) return { faults: [], unchecked: [`whether it serves at ${endpoint}`] }
@@ -69,9 +67,9 @@ const seeTlsServed = async (site: Site, { clientUrl }: Member): Promise<TlsSeen>
 
 /**
  * Throws Failure unless every member serves clients with TLS and, for `tls: only`, answers no plain HTTP.
- * Adds to the verdict what could not be checked. Asks nothing if `tls` is not set.
+ * Adds to the verdict what could not be checked. Does nothing if `tls` is not set.
  */
-export const requireTlsAsAsked = async (
+export const requireRequestedTls = async (
   { ci, progress, inputs: { desired } }: Run,
   sites: readonly Site[],
   observed: Observed,
@@ -82,8 +80,8 @@ export const requireTlsAsAsked = async (
     memberSites(desired, sites).map(async ({ member, site }) => ({
       name: member.name,
       ...(await (tls === 'only'
-        ? seePlainHttpEnded(site, socketsThatNeedTls(desired, member, hostOf(observed, member)))
-        : seeTlsServed(site, member))),
+        ? checkPlainHttpRefused(site, socketsThatNeedTls(desired, member, hostOf(observed, member)))
+        : checkTlsServed(site, member))),
     })),
   )
   const faults = seen.flatMap(({ name, faults }) => faults.map((text) => `${name}: ${text}`))

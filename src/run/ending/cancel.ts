@@ -16,16 +16,16 @@ import type { Progress } from '../run.js'
  * and SIGKILL 2.5 s after that (actions/runner src/Runner.Sdk/ProcessInvoker.cs). Outputs and summary must be
  * written before.
  */
-export const WIND_UP_MS = 6000
+export const SHUTDOWN_MS = 6000
 
-/** The same limit for a run that aborts itself. It leaves time to revert the current member. */
-const WIND_UP_UNHURRIED_MS = 60_000
+/** The same limit for a run that aborts itself. It leaves time to roll back the current member. */
+const SELF_ABORT_SHUTDOWN_MS = 60_000
 
 const REMINDER_MS = 15_000
 const PRESS_AGAIN = 'Press Ctrl-C again to exit now.'
 
 /** The shell's exit status for SIGINT: 128 + 2. */
-const EXIT_AT_ONCE = 130
+const SIGINT_EXIT_STATUS = 130
 
 /** Each running host command listens for the abort. More listeners than this are a leak, and Node warns. */
 const MAX_LISTENERS = 100
@@ -72,12 +72,12 @@ export interface WatchOptions {
 
 /**
  * Turns the first SIGINT or SIGTERM, or a call of `abort`, into an abort. Rejects `overdue` if the run
- * outlasts `windUpMs` (`WIND_UP_UNHURRIED_MS` after `abort`); Ctrl-C at a terminal has no deadline. A second
- * signal exits with status 130.
+ * outlasts `windUpMs` (`SELF_ABORT_SHUTDOWN_MS` after `abort`); Ctrl-C at a terminal has no deadline. A
+ * second signal exits with status 130.
  */
 export const watchSignals = (
   source: SignalSource,
-  { say, doing, windUpMs = WIND_UP_MS, isAtTerminal, beforeExit }: WatchOptions,
+  { say, doing, windUpMs = SHUTDOWN_MS, isAtTerminal, beforeExit }: WatchOptions,
 ): Cancellation => {
   const controller = new AbortController()
   setMaxListeners(MAX_LISTENERS, controller.signal)
@@ -95,7 +95,7 @@ export const watchSignals = (
           `change was not confirmed is rolled back by its own host, which also finishes or undoes a move of data. Then ${RUN_AGAIN}.`,
       )
       beforeExit?.()
-      source.exit(EXIT_AT_ONCE)
+      source.exit(SIGINT_EXIT_STATUS)
       return
     }
     signalled = true
@@ -121,8 +121,8 @@ export const watchSignals = (
       if (controller.signal.aborted) return
       say(`${reason.message} Work in progress is finished or rolled back, and nothing new is started.`)
       timer = setTimeout(
-        () => rejectOverdue(shutdownTimeoutFailure(WIND_UP_UNHURRIED_MS, doing())),
-        WIND_UP_UNHURRIED_MS,
+        () => rejectOverdue(shutdownTimeoutFailure(SELF_ABORT_SHUTDOWN_MS, doing())),
+        SELF_ABORT_SHUTDOWN_MS,
       )
       controller.abort(reason)
     },
@@ -151,24 +151,27 @@ export const abortedRunFailure = (
   error: unknown,
   progress: Pick<Progress, 'changed' | 'at'> | undefined,
 ): Failure => {
-  const { facts: ended } = abortReason(signal)
-  const why = ended.why === undefined ? '' : `${ended.why}, `
+  const { facts: abort } = abortReason(signal)
+  const why = abort.why === undefined ? '' : `${abort.why}, `
   const facts = error instanceof Failure ? error.facts : undefined
-  const isOnlyTheAbort = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError')
-  // Running a restore again is only one of its ways on.
+  const isOnlyTheAbort = facts?.what === abort.what || (error instanceof Error && error.name === 'AbortError')
+  // An unfinished restore has its own advice, because running it again is only one of the options.
   const isRestore = facts?.kinds?.includes('restore-unfinished')
-  const untouched = progress?.changed ? undefined : NOTHING_CHANGED.state
+  const unchangedState = progress?.changed ? undefined : NOTHING_CHANGED.state
   const at = `${why}${progress?.at ?? 'before it began'}`
   if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
-    return new Failure({ ...asOneProblem({ ...ended, why: at, state: untouched }, facts), cause: error })
+    return new Failure({
+      ...mergeAbortAndFailure({ ...abort, why: at, state: unchangedState }, facts),
+      cause: error,
+    })
   const each = isOnlyTheAbort ? [] : (facts?.each ?? [error instanceof Error ? error.message : String(error)])
-  const known = isOnlyTheAbort || facts?.each ? facts?.state : undefined
+  const knownState = isOnlyTheAbort || facts?.each ? facts?.state : undefined
   return new Failure({
-    what: ended.what,
-    where: ended.where,
+    what: abort.what,
+    where: abort.where,
     why: at,
-    state: known ?? untouched,
-    ...(stepIn(facts && isRestore ? facts : ended) ?? RESUME),
+    state: knownState ?? unchangedState,
+    ...(stepIn(facts && isRestore ? facts : abort) ?? RESUME),
     each,
     kinds: facts?.kinds,
     advice: facts?.advice,
@@ -177,7 +180,10 @@ export const abortedRunFailure = (
 }
 
 /** Joins the reason for an abort with the work that it interrupted, so that there is one next step. */
-const asOneProblem = (abort: FailureFacts & { readonly why: string }, work: FailureFacts): FailureFacts => {
+const mergeAbortAndFailure = (
+  abort: FailureFacts & { readonly why: string },
+  work: FailureFacts,
+): FailureFacts => {
   const whys = [abort.why, failureHead({ ...work, state: undefined })]
   const causes = whys.map((text) => ({ text }))
   const { state = abort.state, kinds, advice, fixFirst } = work

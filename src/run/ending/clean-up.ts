@@ -4,10 +4,10 @@ import { join } from 'node:path'
 import type { Ci } from '../../ci/port.js'
 import { RUN_AGAIN } from '../../failure.js'
 import { PARTIALS, removeUnfinishedCacheFiles } from '../../runner/archive.js'
-import type { RunPlace } from '../run.js'
+import type { RunEnvironment } from '../run.js'
 
 /** The name prefix of temporary directories for certificates. They hold no secrets. */
-export const PUBLIC_FOLDER = 'etcd-deploy-public-'
+export const PUBLIC_DIR_PREFIX = 'etcd-deploy-public-'
 
 /** The state that the main step saved for the post step. */
 export interface MainStep {
@@ -21,11 +21,11 @@ export interface MainStep {
 
 /**
  * Removes what the main step left on the runner and, if that step was killed, warns where it stopped. Hosts
- * need no cleanup: locks end with the connections, and hosts revert unconfirmed changes.
+ * need no cleanup: locks end with the connections, and hosts roll back unconfirmed changes.
  */
 export const cleanUpAfterMainStep = async (
   ci: Pick<Ci, 'info' | 'warning'>,
-  { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
+  { cacheDir, tempDir }: Pick<RunEnvironment, 'cacheDir' | 'tempDir'>,
   { at, partial, finished }: MainStep,
 ): Promise<void> => {
   if (!finished) {
@@ -37,16 +37,16 @@ export const cleanUpAfterMainStep = async (
   }
   const removed = [
     ...(await removeUnfinishedCacheFiles(cacheDir, partial)),
-    ...(await removePublicFolders(tempDir)),
+    ...(await removePublicDirs(tempDir)),
   ]
   ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`)
 }
 
 /** Returns the names of the removed directories. */
-const removePublicFolders = async (tempDir: string): Promise<readonly string[]> => {
-  const left = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER))
-  for (const name of left) await rm(join(tempDir, name), { recursive: true, force: true })
-  return left
+const removePublicDirs = async (tempDir: string): Promise<readonly string[]> => {
+  const names = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX))
+  for (const name of names) await rm(join(tempDir, name), { recursive: true, force: true })
+  return names
 }
 
 /** No run takes this long, so older files belong to no active run. */
@@ -57,12 +57,12 @@ const STALE_MS = 24 * 3_600_000
  * post step. Ignores all errors.
  */
 export const removeStaleRunnerFiles = async (
-  { cacheDir, tempDir }: Pick<RunPlace, 'cacheDir' | 'tempDir'>,
+  { cacheDir, tempDir }: Pick<RunEnvironment, 'cacheDir' | 'tempDir'>,
   now: Date,
 ): Promise<void> => {
   const kinds = [
     { folder: cacheDir, prefix: PARTIALS },
-    { folder: tempDir, prefix: PUBLIC_FOLDER },
+    { folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
   ]
   for (const { folder, prefix } of kinds) {
     const names = (await readdir(folder).catch(() => [])).filter((name) => name.startsWith(prefix))

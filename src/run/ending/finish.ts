@@ -15,8 +15,7 @@ import { renderOutputs } from '../../report/outputs.js'
 import { statusLines } from '../../report/status-table.js'
 import { renderSummary } from '../../report/summary.js'
 
-/** Where and how a run's results are published. */
-export interface Results {
+export interface PublishOptions {
   /** The directory for the JSON report. If it is undefined, no JSON report is written. */
   readonly folder: string | undefined
   readonly withSummary: boolean
@@ -33,7 +32,7 @@ export interface Results {
 export const publishOutcome = async (
   ci: Ci,
   outcome: Outcome,
-  { folder, withSummary, errorText, commandFor }: Results,
+  { folder, withSummary, errorText, commandFor }: PublishOptions,
 ): Promise<Readonly<Record<string, string>>> => {
   const reportPath = await writeOrWarn(ci, 'the JSON report', async () => {
     if (folder === undefined) return undefined
@@ -67,7 +66,7 @@ const writeOrWarn = async <T>(ci: Ci, what: string, write: () => T | Promise<T>)
   }
 }
 
-/** A CI system that is never sent more annotations of a level than it shows. */
+/** Wraps a CI system so that it gets no more annotations of a level than it shows. */
 export interface LimitedCi {
   readonly ci: Ci
   /** All warnings, whether or not they got their own annotation. */

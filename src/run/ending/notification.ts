@@ -14,7 +14,7 @@ import type { Outcome } from '../../report/outcome.js'
 import { renderOutputs } from '../../report/outputs.js'
 import { redactAll } from '../../report/redact.js'
 import { visible } from '../../text.js'
-import { NEW_PULL_REQUEST } from './spent-approval.js'
+import { NEW_PULL_REQUEST } from './outdated-approval.js'
 
 /** The inputs, which need not be valid. */
 export type GivenInputs = Pick<Source, 'read' | 'cluster' | 'file'>
@@ -26,8 +26,9 @@ const fingerprint = (value: unknown): string =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 12)
 
 /**
- * Returns the cluster's name. A cluster without one is identified by its inputs. If only `config` is set, a
- * broken file hides the name, so the second entry finds what such a run has posted.
+ * Returns the cluster's name. A cluster without one is identified by a hash of its inputs. If only `config`
+ * is set, a run with a broken file cannot read the name and posts under the hash, so the second entry is that
+ * hash.
  */
 export const clusterNames = ({ read, cluster, file }: GivenInputs): readonly [string, ...string[]] => {
   const given = read('cluster')
@@ -43,12 +44,12 @@ export const clusterNames = ({ read, cluster, file }: GivenInputs): readonly [st
 const describeTarget = (inputs: GivenInputs) => {
   const { read } = inputs
   const [kind, given] = [read('notify'), read('operation')]
-  const word = isOperationName(given)
+  const operation = isOperationName(given)
     ? operationName(operationAndMode(given, read('restore-keys') !== ''))
     : ''
-  const isComment = kind === 'comment' && (word === '' || isPlanOnly(word))
+  const isComment = kind === 'comment' && (operation === '' || isPlanOnly(operation))
   if (read('github-token') === '' || (kind !== 'issue' && !isComment)) return undefined
-  const activity = word === 'health' ? 'health check' : word || (isComment ? 'plan' : 'run')
+  const activity = operation === 'health' ? 'health check' : operation || (isComment ? 'plan' : 'run')
   const [cluster, ...others] = clusterNames(inputs)
   const subjects = [`${cluster} ${activity}`, ...others.map((name) => `${name} ${activity}`)] as const
   return { isComment, about: { cluster, subjects } }
@@ -79,7 +80,7 @@ const retryAdvice = ({ read }: GivenInputs): string | undefined => {
   return `**The cluster may differ from its configuration until a deploy passes.** ${how}`
 }
 
-/** Each commit that is not deployed is news to its author, even if the cause is the same as before. */
+/** The fingerprint includes the commit, so each undeployed commit notifies, even with the same cause. */
 const withRetryAdvice = (inputs: GivenInputs, problem: Problem): Problem => {
   const advice = retryAdvice(inputs)
   if (advice === undefined) return problem
@@ -93,7 +94,7 @@ const withRetryAdvice = (inputs: GivenInputs, problem: Problem): Problem => {
  * `errorText` is the failure as the log shows it. It and `outcome` must be redacted already. Returns
  * undefined if there is nothing to report.
  */
-export const notificationOf = (
+export const buildNotification = (
   inputs: GivenInputs,
   outcome: Outcome,
   errorText = '',
@@ -104,30 +105,30 @@ export const notificationOf = (
   const { failure, planDigest } = outcome
   if (target.isComment) {
     const digest = (failure === undefined && planDigest) || ''
-    // The job summary advises to run `deploy`, which a merge does here.
+    // The job summary advises running `deploy`, but in a pull request the merge does that.
     const isAppliedByMerge =
       outcome.operation === 'plan' && digest !== '' && planKind(outcome.plan!) !== 'none'
     const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : ''
     // Labels for control characters take space, so they must be in place before the plan is shortened.
     const shown = redactAll(
-      { ...outcome, operation: planWord(outcome), ...(isAppliedByMerge && { planDigest: undefined }) },
+      { ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) },
       { redact: visible, redactName: visible },
     )
     const markdown = hint + renderOutputs(shown)['plan-markdown']
     return { kind: 'comment', ...about, digest, markdown }
   }
   if (failure === undefined) {
-    // After a revert or a deploy from a terminal, the plan is empty, so no deploy job would close its issue.
+    // After a git revert or a deploy from a terminal, the plan is empty, so no deploy job closes its issue.
     const isUpToDate = outcome.operation === 'plan' && outcome.plan && planKind(outcome.plan) === 'none'
     const deploys = isUpToDate ? clusterNames(inputs).map((name) => `${name} deploy`) : []
     return { kind: 'issue', ...about, subjects: [...about.subjects, ...deploys] }
   }
-  // Maintenance is no recovery either, so an open issue stays open.
+  // An outage for maintenance opens no issue, and closes none.
   if (isPlannedOutage(outcome)) return undefined
   return { kind: 'issue', ...about, problem: withRetryAdvice(inputs, describeProblem(outcome, errorText)) }
 }
 
-/** A run that failed without an error finding has another cause, such as a missed backup. */
+/** Checks whether maintenance explains every error. A failure without an error finding has another cause. */
 export const isPlannedOutage = ({ verdict, cancelled }: Outcome): boolean =>
   verdict !== undefined &&
   !cancelled &&
@@ -142,7 +143,7 @@ const UNREADABLE_FILE =
   '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n'
 
 /** The outcome of an invalid `operation` has the default one, which has no plan to show. */
-const planWord = ({ operation }: Outcome): Outcome['operation'] =>
+const planOperation = ({ operation }: Outcome): Outcome['operation'] =>
   isPlanOnly(operation) ? operation : 'plan'
 
 type ListedFinding = Readonly<Record<'severity' | 'kind' | 'member' | 'message', string>>
@@ -163,14 +164,14 @@ const describeProblem = (outcome: Outcome, errorText: string): Problem => {
     fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
     // In a code block, text from hosts cannot mention anyone or add Markdown.
     markdown: layOut(
-      [codeBlock('text', visible(text.join('\n')).split('\n').flatMap(fold))],
+      [codeBlock('text', visible(text.join('\n')).split('\n').flatMap(wrapLine))],
       MAX_ISSUE_BYTES,
     ),
   }
 }
 
 /** Code blocks do not wrap. The rest of a long line is indented like the text after a label. */
-const fold = (line: string): readonly string[] =>
+const wrapLine = (line: string): readonly string[] =>
   (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map(
     (part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`,
   )

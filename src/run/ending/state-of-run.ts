@@ -1,16 +1,16 @@
 /*
- * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
- * no host was changed is verified here, against the record that also sets the output `changed`.
+ * A failing check reports that nothing was changed, because it does not know what the run did before it. This
+ * file corrects that claim from the record that also sets the output `changed`.
  */
 import { Failure, NOTHING_CHANGED } from '../../failure.js'
 import { membersIn, type Stage } from '../../plan/stage.js'
 import { foldHousekeeping, stageLines } from '../../report/plan-steps.js'
 import type { Progress } from '../run.js'
 
-type Work = Pick<Progress, 'begunStages' | 'undone'>
+type RunChanges = Pick<Progress, 'begunStages' | 'undone'>
 
 /** Returns `error`, with the run's changes in place of any claim that there were none. */
-export const withChangesOfRun = (error: unknown, { begunStages = [], undone = [] }: Work): unknown => {
+export const withChangesOfRun = (error: unknown, { begunStages = [], undone = [] }: RunChanges): unknown => {
   if (!(error instanceof Failure) || begunStages.length === 0) return error
   const { state = '', noChangeAt } = error.facts
   if (noChangeAt === undefined) return error
@@ -20,18 +20,18 @@ export const withChangesOfRun = (error: unknown, { begunStages = [], undone = []
 }
 
 const describeChanges = (stages: readonly Stage[], undone: readonly string[]): readonly string[] => {
-  const left = membersIn(stages, 'revert-leftovers')
-  const settled = (verb: string, members: readonly string[]): readonly string[] =>
+  const unconfirmed = membersIn(stages, 'revert-leftovers')
+  const describe = (verb: string, members: readonly string[]): readonly string[] =>
     members.length === 0
       ? []
       : [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`]
   const { changes } = foldHousekeeping(stageLines(stages.filter(({ kind }) => kind !== 'revert-leftovers')))
   return [
-    ...settled(
+    ...describe(
       'confirmed',
-      [...new Set(left)].filter((member) => !undone.includes(member)),
+      [...new Set(unconfirmed)].filter((member) => !undone.includes(member)),
     ),
-    ...settled('rolled back', undone),
+    ...describe('rolled back', undone),
     ...(changes.length === 0
       ? []
       : [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),

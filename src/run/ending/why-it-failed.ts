@@ -1,4 +1,4 @@
-// A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
+// Adds to a failure why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/exit-reason.ts.
 
 import { groupBy } from '../../cluster/group-by.js'
@@ -56,7 +56,7 @@ const whyServiceIsDown = async (site: Site): Promise<DownMember | undefined> => 
   const { serviceName } = layout
   const state = await serviceState(site)
   if (state.activeState === 'active') return undefined
-  // A deploy does not start a container, so it gets none of the kinds that advise one.
+  // A deploy does not start containers, so a container is always `other`, which does not advise a deploy.
   if (discovery && discovery.serviceName === undefined) {
     const why = discovery.owner
       ? `${discovery.owner} on ${member} is stopped`
@@ -128,12 +128,12 @@ export const withFailureExplained = async <T>(
     const site = sites.find((candidate) => candidate.member === culprit)
     const { kind, journal } = down.find((one) => one.member === culprit) ?? {}
     // The journal of a clean stop explains nothing, and would push the results off a terminal's screen.
-    const isNoise = kind === 'stopped' && run.place.isAtTerminal
+    const isNoise = kind === 'stopped' && run.environment.isAtTerminal
     // systemd has replaced a crashed process, and the lines of the new one fill the end of the journal.
     const wasRestarted = kind === undefined && error.facts.kinds?.includes('crashed-since-change')
     // A container has no status or journal in systemd.
     if (site && !isNoise && (!site.discovery || site.discovery.serviceName))
-      await run.part(`Status and journal of ${site.member}`, () =>
+      await run.group(`Status and journal of ${site.member}`, () =>
         wasRestarted ? showCrash(run, site) : showService(run, site, journal),
       )
     const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down
@@ -148,10 +148,10 @@ export const withFailureExplained = async <T>(
  */
 const memberToShow = (run: Run, member: string, down: readonly DownMember[]): string => {
   const isDown = (name: string): boolean => down.some((one) => one.member === name)
-  const sick = (run.progress.verdict?.endpoints ?? [])
+  const unhealthy = (run.progress.verdict?.endpoints ?? [])
     .filter(({ healthy }) => !healthy)
     .map(({ name }) => name)
-  return [member, ...sick].find(isDown) ?? member
+  return [member, ...unhealthy].find(isDown) ?? member
 }
 
 /** Adds to a failure's reason why members are down. Advice for those members, if any, replaces its own. */

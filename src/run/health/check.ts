@@ -1,4 +1,7 @@
-/** The steps of every health check: wait for the cluster, collect the details, evaluate and report. */
+/**
+ * The steps of every health check: wait until a probe of the endpoints passes, collect the other signals (the
+ * details), evaluate the rules, and report the verdict. `requireHealthy` is the entry point.
+ */
 import { OPERATIONS, type Operation } from '../../cluster/operations.js'
 import { databaseQuota } from '../../etcd/flags/flags.js'
 import { cannotBeJudged, healthAdvice, alarmWarnings } from '../../health/advice.js'
@@ -24,25 +27,26 @@ import { membersToTime, type ReadTimer, type TimedReads } from './read-latency.j
 import { repairLoginNotes } from './repair-login.js'
 
 /** The result of the wait for a healthy cluster. */
-export interface Waited {
+export interface ProbeResult {
   /** The verdict on the last probe alone. */
   readonly verdict: HealthVerdict
-  /** The first probe passed, so signals that were read beside it are still current. */
-  readonly passedAtOnce: boolean
+  /** True if the first probe passed, so signals that were read alongside it are still current. */
+  readonly passedFirstProbe: boolean
   /** The reads that are timed while the details are collected. */
   readonly reads: TimedReads
   /** The details from the start of the wait, if there are any. */
   readonly earlier?: DetailSignals | undefined
 }
 
-/** Reads signals. Health checks differ only in their collector. */
+/** Reads the signals that the health rules evaluate. Health checks differ only in their collector. */
 export interface Collector {
   readonly from: SignalSource
+  /** Queries every endpoint once. It is repeated until the cluster is healthy or the time is up. */
   readonly probe: () => Promise<ProbeSignals>
   /** The pause between two probes. */
   readonly everyMs: number
   /** Reads the other signals. One that cannot be read is a failed answer, not an exception. */
-  readonly details: (waited: Waited) => Promise<DetailSignals>
+  readonly details: (probeResult: ProbeResult) => Promise<DetailSignals>
   /** Absent: the latency of a member is the duration of its probe. */
   readonly timeReads?: ReadTimer
   /** Checks whether the cluster is stopped, which ends the wait. Must not throw. */
@@ -63,13 +67,13 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   const { timeoutMs } = desired.health
   const context = ruleContext(run, collector.from)
   const attempts = [...(run.progress.failedConnections ?? [])]
-  let first: Observation | undefined
-  let last!: Observation
+  let first: ProbeAttempt | undefined
+  let last!: ProbeAttempt
   let isStopped = false
-  const waited = await waitHealthy({
+  const probeVerdict = await waitHealthy({
     observe: async () => {
       const began = performance.now()
-      last = await observeOnce(collector, context, first === undefined)
+      last = await probeOnce(collector, context, first === undefined)
       first ??= last
       attempts.push(attemptOf(began, performance.now(), last.verdict))
       return last.verdict
@@ -92,16 +96,16 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   const earlier = last.details ? undefined : await first?.details
   const timed = last.reads
     ? Promise.resolve(last.reads)
-    : timeReads(collector, waited).then((reads) => watchReads(collector, context, waited, reads))
+    : timeReads(collector, probeVerdict).then((reads) => watchReads(collector, context, probeVerdict, reads))
   const [reads, details] = await untilAborted(
     Promise.all([
       timed,
       last.details ??
-        collectDetails(collector, { verdict: waited, passedAtOnce: false, reads: timed, earlier }),
+        collectDetails(collector, { verdict: probeVerdict, passedFirstProbe: false, reads: timed, earlier }),
     ]),
     run.signal,
   )
-  const members = waited.endpoints.map(({ name }, index) => {
+  const members = probeVerdict.endpoints.map(({ name }, index) => {
     const read = details.members?.[index]
     // The flags of a cluster that is checked through `endpoints` are unknown.
     return {
@@ -114,21 +118,21 @@ export const assessHealth = async (run: Run, collector: Collector): Promise<Heal
   return { signals, verdict: withChecksLeftOut(verdict, run.progress.leftOut), isStopped }
 }
 
-interface Observation {
+interface ProbeAttempt {
   readonly probed: ProbeSignals
   /** The verdict on the probe and the reads. */
   readonly verdict: HealthVerdict
   /** Absent if the probe failed. */
   readonly reads?: Awaited<TimedReads>
-  /** Only a first probe that passes has them. They are collected in the round trip of its reads. */
+  /** Set only for a first probe that passes. They are collected in the same round trip as its reads. */
   readonly details?: Promise<DetailSignals> | undefined
 }
 
-const observeOnce = async (
+const probeOnce = async (
   collector: Collector,
   context: RuleContext,
   isFirst: boolean,
-): Promise<Observation> => {
+): Promise<ProbeAttempt> => {
   const probed = await collector.probe()
   const evaluate = (signals: DetailSignals): HealthVerdict =>
     evaluateHealth({ ...context, ...probed, ...signals })
@@ -140,7 +144,7 @@ const observeOnce = async (
   if (!verdict.healthy) return { probed, verdict }
   const timed = timeReads(collector, verdict)
   const details = isFirst
-    ? collectDetails(collector, { verdict, passedAtOnce: true, reads: timed })
+    ? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timed })
     : undefined
   // After a cancel, nothing awaits the details.
   details?.catch(() => undefined)
@@ -151,8 +155,8 @@ const observeOnce = async (
 }
 
 /**
- * Timed reads take milliseconds, so luck decides whether they meet a stall. After any sign of trouble,
- * `max-latency` is therefore judged on several seconds of reads.
+ * Timed reads take only milliseconds, so they can easily miss a stall. After any sign of trouble,
+ * `max-latency` is therefore checked against several seconds of reads.
  */
 const watchReads = async (
   collector: Collector,
@@ -176,10 +180,10 @@ const HEAD_START_MS = 60
  * Starts after the hosts have probably served the timed reads, so that its processes do not compete with
  * them. Waiting for the responses of a distant host would cost a round trip.
  */
-const collectDetails = (collector: Collector, waited: Waited): Promise<DetailSignals> =>
-  waitAtMost(waited.reads, HEAD_START_MS).then(() => collector.details(waited))
+const collectDetails = (collector: Collector, probeResult: ProbeResult): Promise<DetailSignals> =>
+  waitAtMost(probeResult.reads, HEAD_START_MS).then(() => collector.details(probeResult))
 
-/** Waiting brings neither a login, nor permissions, nor another cluster. */
+/** Waiting cannot fix a denied login, missing permissions, or the wrong cluster. */
 const isWaitingPointless = (verdict: HealthVerdict, { expected }: RuleContext): boolean =>
   cannotBeJudged(verdict) ||
   (expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId)
@@ -205,8 +209,8 @@ const ruleContext = (
 }
 
 /** Checks the health, and logs and records the verdict. Throws Failure with every error. */
-export const gateOnHealth = (run: Run, collector: Collector): Promise<void> =>
-  run.part(
+export const requireHealthy = (run: Run, collector: Collector): Promise<void> =>
+  run.group(
     collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint',
     async () => {
       const began = performance.now()

@@ -12,15 +12,15 @@ const POLL_INTERVAL_MS = 250
 
 /** Returns a probe that queries each endpoint from its own host, with the etcdctl and certificate there. */
 export const probeFromHosts = ({ inputs: { desired } }: Run, sites: readonly Site[]): HealthProbe => {
-  const able = sites.filter(canQuery)
+  const usable = sites.filter(canQuery)
   return {
     endpoints: desired.members.map(({ name, clientUrl }) => {
-      const own = able.findIndex(({ member }) => member === name)
+      const own = usable.findIndex(({ member }) => member === name)
       return { name, endpoint: clientUrl, ...(own >= 0 && { own }) }
     }),
-    from: able.map(etcdctlOn),
-    mayHaveOldEtcdctl: able.some(({ discovery }) => discovery !== undefined),
-    prefetch: (runner, commands) => prefetchingEtcdctl(able[runner]!, commands),
+    from: usable.map(etcdctlOn),
+    mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
+    prefetch: (runner, commands) => prefetchingEtcdctl(usable[runner]!, commands),
   }
 }
 
@@ -47,7 +47,7 @@ export const clientCollector = (
     details: async (waited) => {
       const [others, data] = await Promise.all([
         details?.(waited),
-        // Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
+        // Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
         compared ??
           waited.earlier?.data ??
           (answers && compareData(comparableMembers(answers), dataQueries(probe, answers))),

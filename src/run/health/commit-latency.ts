@@ -56,7 +56,7 @@ export const probeCommitsFromRunner = async (run: Run, etcdctl: RunEtcdctl): Pro
 type ProbeTarget = Omit<CommitProbe, 'count'>
 
 const measureCommits = (run: Run, targets: readonly ProbeTarget[]): Promise<void> =>
-  run.part('Commit latency of every endpoint', async () => {
+  run.group('Commit latency of every endpoint', async () => {
     const count = run.inputs.desired.health.commitProbe
     const latencies = []
     // Members are measured in turn, because parallel probes would slow each other down.

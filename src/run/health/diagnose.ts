@@ -13,7 +13,7 @@ import { blockedFailure } from '../../plan/blocked.js'
 import { refusalByGuards } from '../../plan/guards/guards.js'
 import { formatAge } from '../../time/format.js'
 import { downMembers } from '../ending/why-it-failed.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
 import { assessHealth, type HealthResult } from './check.js'
 import { hostCollector } from './host-collector.js'
@@ -21,8 +21,8 @@ import { hostCollector } from './host-collector.js'
 const WINDOW_MS = 5000
 
 /**
- * Runs the guard step, and returns what it could not check. Every member must be of the expected cluster,
- * because the database of any of them may be read. Throws Failure.
+ * Checks `expect-cluster-id`, and returns what it could not check. Every member must be in the expected
+ * cluster, because the database of any of them may be read. Throws Failure.
  */
 export const guardDiagnosis = async (
   { inputs: { desired } }: Run,
@@ -50,11 +50,11 @@ export const guardDiagnosis = async (
 /** Runs the health check once. Its queries keep the timeouts that they have in `health`. */
 const checkOnce = (run: Run, sites: readonly Site[]): Promise<HealthResult> => {
   const { desired } = run.inputs
-  const withoutWaiting = runFor(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } })
+  const withoutWaiting = withDesired(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } })
   return assessHealth(withoutWaiting, hostCollector(run, sites, WINDOW_MS))
 }
 
-/** Gathers the figures of all members, and finds out whether those that report nothing are down. */
+/** Gathers the measurements of all members, and finds out whether those that report nothing are down. */
 const examineMembers = async (
   run: Run,
   sites: readonly Site[],
@@ -108,8 +108,8 @@ const longestWindowMs = ({ members = [] }: HealthSignals): number =>
     ...members.map(({ metrics }) => (metrics?.ok ? 1000 * Math.floor(metrics.value.windowMs / 1000) : 0)),
   )
 
-/** Whose database is read: best one that is current, and whose host no write has to wait for. */
-const SOURCES: readonly MemberExamined['role'][] = [
+/** Whose database to read: a current one, and a follower's first, because no write must wait for it. */
+const ROLE_PREFERENCE: readonly MemberExamined['role'][] = [
   'follower',
   'leader',
   'running',
@@ -119,7 +119,7 @@ const SOURCES: readonly MemberExamined['role'][] = [
   'down',
 ]
 
-/** Reads the database of the best member whose host lets it. */
+/** Reads the database of the most preferred member on whose host that succeeds. */
 const readOneDatabase = async (
   run: Run,
   sites: readonly Site[],
@@ -128,7 +128,7 @@ const readOneDatabase = async (
   const reasons: string[] = []
   const syncMs = ({ speed }: MemberExamined): number => speed?.logSyncs.window.medianMs ?? 0
   const ranked = members.toSorted(
-    (a, b) => SOURCES.indexOf(a.role) - SOURCES.indexOf(b.role) || syncMs(a) - syncMs(b),
+    (a, b) => ROLE_PREFERENCE.indexOf(a.role) - ROLE_PREFERENCE.indexOf(b.role) || syncMs(a) - syncMs(b),
   )
   for (const member of ranked) {
     const site = sites.find((one) => one.member === member.name && dataDirAt(one) !== '')
@@ -152,18 +152,18 @@ const readOneDatabase = async (
 }
 
 /**
- * Measures a cluster, and records the diagnosis. It changes nothing and takes no lock. A finding is an
- * answer, so it throws Failure only for an unexpected cluster, or if nothing at all could be measured.
+ * Measures a cluster, and records the diagnosis. It changes nothing and takes no lock. Findings do not fail
+ * the run: it throws Failure only for an unexpected cluster, or if nothing at all could be measured.
  */
-export const diagnose = (asked: Run): Promise<void> =>
-  withLocatedMembers(asked, async (run, sites) => {
+export const diagnose = (initialRun: Run): Promise<void> =>
+  withLocatedMembers(initialRun, async (run, sites) => {
     const unverified = await guardDiagnosis(run, sites)
-    // The database comes second, so that its reading is not in the members' figures.
-    const health = await run.part(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
+    // The database is read afterwards, so that reading it does not distort the members' measurements.
+    const health = await run.group(`Watch the members for ${formatAge(WINDOW_MS)}`, () =>
       checkOnce(run, sites),
     )
     const members = await examineMembers(run, sites, health.signals)
-    const { database, unchecked } = await run.part('Measure the keys', () =>
+    const { database, unchecked } = await run.group('Measure the keys', () =>
       readOneDatabase(run, sites, members),
     )
     if (database === undefined && members.every(({ dbSize }) => dbSize === undefined)) {

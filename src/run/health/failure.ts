@@ -25,7 +25,7 @@ export const unhealthyFailure = (
   const isIncomplete =
     serving === endpoints.length && problems.every(({ kind }) => kind === 'status' || kind === 'unread')
   const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy'
-  const isOld = worksWithOldMembers(verdict)
+  const hasOutdatedMembership = worksWithOldMembers(verdict)
   const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs
   const causes = [
     // A warning is not among the problems, but can be their cause.
@@ -35,9 +35,9 @@ export const unhealthyFailure = (
     ...distinctProblems(problems),
   ]
   const failure = new Failure({
-    // Waiting heals neither different data nor an outdated membership.
+    // Waiting fixes neither diverged data nor an outdated membership.
     what:
-      divergence === undefined && !isOld && hasWaited
+      divergence === undefined && !hasOutdatedMembership && hasWaited
         ? `${what} after ${formatDuration(desired.health.timeoutMs)} (health-timeout)`
         : what,
     why: causes.map(({ text }) => text).join('; '),
@@ -46,12 +46,12 @@ export const unhealthyFailure = (
     state:
       divergence !== undefined
         ? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
-        : isOld
+        : hasOutdatedMembership
           ? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
           : healthyCount,
     ...healthNextStep(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
     kinds: kindsOf(problems),
-    // Naming a member adds its journal and the advice to start it.
+    // Setting `member` adds its journal and the advice to start it.
     member: isDisruptedByRun(verdict) ? undefined : memberToBlame(verdict),
   })
   const [found, expected] = [verdict.clusterId, desired.health.expectClusterId]
@@ -71,7 +71,7 @@ export const unhealthyFailure = (
     : failure
 }
 
-/** Rules name a member with or without its endpoint. */
+/** Returns both forms in which rules refer to each member: with and without its endpoint. */
 const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
   endpoints.flatMap(({ name, endpoint }) => {
     const address = URL.canParse(endpoint) ? new URL(endpoint).hostname : ''
@@ -80,7 +80,7 @@ const namedHosts = ({ endpoints }: HealthVerdict): readonly NamedHost[] =>
       .map((where) => ({ where, name, address }))
   })
 
-/** Throws Failure if `fail-on` is `warning` and a health rule has warned of more than maintenance. */
+/** Throws Failure if `fail-on` is `warning` and there is a warning that maintenance does not explain. */
 export const enforceFailOn = ({ inputs: { desired }, progress }: Run): void => {
   const findings = (progress.verdict?.findings ?? []).filter((one) => !isDueToMaintenance(one))
   if (!desired.health.failsOnWarning || findings.length === 0) return

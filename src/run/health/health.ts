@@ -5,17 +5,17 @@ import {
   issueCheckedCertificates,
   startClientAccess,
 } from '../certificates/client-access.js'
-import { noteCertificateDays } from '../certificates/expiry.js'
-import { type Run, runFor } from '../run.js'
+import { recordCertificateExpiry } from '../certificates/expiry.js'
+import { type Run, withDesired } from '../run.js'
 import { withRunnerTools } from '../runner-tools.js'
 import { withLocatedMembers } from '../sessions.js'
-import { gateOnHealth } from './check.js'
+import { requireHealthy } from './check.js'
 import { probeCommitsFromRunner, probeCommits } from './commit-latency.js'
 import { endpointCollector } from './endpoint-collector.js'
 import { enforceFailOn } from './failure.js'
 import { withLostQuorumAdvice } from './lost-quorum.js'
 import {
-  type FirstContact,
+  type InitialConnection,
   type ReconnectingCollector,
   reconnectingCollector,
 } from './reconnecting-collector.js'
@@ -29,7 +29,7 @@ import { healthWithoutRoot } from './without-root.js'
 export const healthFromRunner = (run: Run): Promise<void> =>
   withRunnerTools(run, async (tools) => {
     const { etcdctl, served } = tools
-    await gateOnHealth(run, endpointCollector(run, tools)).finally(async () => {
+    await requireHealthy(run, endpointCollector(run, tools)).finally(async () => {
       const members = (await served).map((pems, index) => ({
         of: run.inputs.desired.endpoints[index]!,
         certificateDaysLeft: certificateDaysLeft([pems], run.startedAt),
@@ -55,7 +55,7 @@ const checkHealth = async (run: Run): Promise<void> => {
   else
     await withLocatedMembers(
       run,
-      (located, sites, _, logins) => healthFromHosts(located, { asked: run, sites, logins: logins! }),
+      (located, sites, _, logins) => healthFromHosts(located, { initialRun: run, sites, logins: logins! }),
       (logins) => healthWithoutRoot(run, logins),
     )
   enforceFailOn(run)
@@ -64,10 +64,10 @@ const checkHealth = async (run: Run): Promise<void> => {
 /** Runs the operation `status`: `health` with a single observation, regardless of `health-timeout`. */
 export const healthWithoutWaiting = (run: Run): Promise<void> => {
   const { desired } = run.inputs
-  return health(runFor(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
+  return health(withDesired(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }))
 }
 
-const healthFromHosts = async (run: Run, first: FirstContact): Promise<void> => {
+const healthFromHosts = async (run: Run, first: InitialConnection): Promise<void> => {
   const collector = reconnectingCollector(run, first)
   await checkWithRoot(run, collector).finally(collector.close)
 }
@@ -77,9 +77,9 @@ const checkWithRoot = async (run: Run, collector: ReconnectingCollector): Promis
   const lists = startSnapshotLists(run, sites)
   const clientAccess = startClientAccess(run, sites)
   await withLostQuorumAdvice(run, sites, () =>
-    gateOnHealth(run, collector).finally(async () => {
+    requireHealthy(run, collector).finally(async () => {
       const { certificates, readings: members } = await collector.running()
-      noteCertificateDays(run, certificates)
+      recordCertificateExpiry(run, certificates)
       run.progress.readings = { from: 'hosts', members, snapshots: await findNewestSnapshot(run, lists) }
     }),
   )

@@ -10,7 +10,7 @@ import { metricsFromHosts } from './metrics-sources.js'
 import { withMetrics } from './metrics.js'
 import { findRaftMismatches } from './raft-members.js'
 import { type ReadTimer, readTimerOverSsh } from './read-latency.js'
-import { inspectRunningMembers, type Running } from './running-members.js'
+import { inspectRunningMembers, type HostInspection } from './running-members.js'
 import { isClusterStopped } from './stopped.js'
 
 const INSPECTION_WAIT_MS = 1000
@@ -18,11 +18,11 @@ const INSPECTION_WAIT_MS = 1000
 export interface HostCollector extends Collector {
   readonly timeReads: ReadTimer
   /** The latest reading of the hosts. */
-  readonly running: () => Promise<Running>
+  readonly running: () => Promise<HostInspection>
 }
 
 /**
- * Returns the collector for a login that becomes root, which gets every signal. It starts to read at once.
+ * Returns the collector for a login that can become root, which gets every signal. It starts reading at once.
  * With `windowMs`, it watches the metrics for that long even if the cluster looks healthy.
  */
 export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: number): HostCollector => {
@@ -32,8 +32,8 @@ export const hostCollector = (run: Run, sites: readonly Site[], windowMs?: numbe
   const finishPeerSurvey = startPeerPortSurvey(run.inputs.desired.members, sites)
   const collector = clientCollector(run, probeFromHosts(run, sites), {
     isStopped: () => isClusterStopped(run, sites),
-    details: async ({ verdict, passedAtOnce }) => {
-      if (!passedAtOnce) {
+    details: async ({ verdict, passedFirstProbe }) => {
+      if (!passedFirstProbe) {
         running = inspectRunningMembers(run, sites)
         finishSurvey = startClientPortSurvey(run.inputs.desired.members, sites)
       }

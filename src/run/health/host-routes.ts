@@ -16,7 +16,7 @@ export interface HostRoute extends Pick<Site, 'member' | 'openTcp'> {
   readonly close: () => Promise<void>
 }
 
-/** The result of the run's first connection, and the means for further ones. */
+/** The sessions and failures of the run's first connection, and a function to log in again. */
 export interface Logins {
   readonly sessions: readonly HostSession[]
   /** By member name. */

@@ -5,21 +5,21 @@ import type { Site } from '../../host/site.js'
 import type { Run } from '../run.js'
 
 /**
- * Runs the health check `judge`. If it fails with no healthy endpoint, adds to the failure how to recover the
- * quorum. Adds nothing if the members were found by a search, because their data is not read then.
+ * Runs `check`. If it fails with no healthy endpoint, adds to the failure how to recover the quorum. Adds
+ * nothing if the members were found by a search, because their data is not read then.
  */
 export const withLostQuorumAdvice = async (
   run: Run,
   sites: readonly Site[],
-  judge: () => Promise<void>,
+  check: () => Promise<void>,
 ): Promise<void> => {
   try {
-    await judge()
+    await check()
   } catch (error) {
     const { verdict } = run.progress
     const serves = !verdict || cannotBeJudged(verdict) || verdict.endpoints.some(({ healthy }) => healthy)
     if (run.signal.aborted || !(error instanceof Failure) || serves || isDisruptedByRun(verdict)) throw error
-    // The advice needs the members' data, which is not read at found places.
+    // The advice needs the members' data, which is not read at the paths that a search has found.
     if (sites.some(({ discovery }) => discovery)) throw error
     const { lostQuorumAdvice } = await import(/* webpackChunkName: "planner" */ './recovery-advice.js')
     throw error.withFacts(await lostQuorumAdvice(run, sites, error.facts).catch(() => ({})))

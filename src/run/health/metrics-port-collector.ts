@@ -35,7 +35,7 @@ export const metricsPortCollector = (
       const isRetry = ports !== undefined
       ports = await Promise.all(
         members.map(async ({ name, address }, index) => {
-          // A slower login goes on, and serves a later probe.
+          // A slower login continues in the background, for a later probe.
           if (isRetry) await waitAtMost(hosts[index]!.reconnect(), COMMAND_TIMEOUT_MS)
           const answers = await askMemberItself(sources[index]!.ask, COMMAND_TIMEOUT_MS)
           return { name, endpoint: `${metricsUrl} on ${address}`, ...answers }

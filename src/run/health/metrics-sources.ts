@@ -23,7 +23,7 @@ export interface MetricsSource {
   /** The reading from the start of the check, so that a window includes the time that the probes take. */
   readonly first: ReadMetrics
   readonly again: ReadMetrics
-  /** The kernel's round trips to all members, in their order. */
+  /** The round-trip times to all members as the kernel measures them, in the order of the members. */
   readonly roundTrips?: () => Promise<readonly (number | undefined)[]>
   readonly close?: () => void
 }
@@ -51,7 +51,7 @@ export const metricsFromHosts = (
     }
   })
 
-/** Returns a source whose first reading is the first download that the probe makes through its `ask`. */
+/** Returns a source that reuses the probe's first download, through its `ask`, as the first reading. */
 export const metricsFromProbe = (ask: AskLoopback): MetricsSource & { readonly ask: AskLoopback } => {
   let first: ReturnType<ReadMetrics> | undefined
   const again: ReadMetrics = () => ask(ALL_METRICS).then(metricsInReply)

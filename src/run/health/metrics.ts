@@ -1,4 +1,4 @@
-/** Turns readings of the members' metrics into health signals. A healthy cluster is not waited for. */
+/** Turns the members' metrics into health signals. They are watched over time only if trouble shows. */
 import { roundTripLimitMs } from '../../cluster/status/diagnosis.js'
 import type { PeerReport } from '../../cluster/status/peer-links.js'
 import {
@@ -20,13 +20,13 @@ import { parseActivePeers } from '../../observe/loopback.js'
 import { pause } from '../../time/abort.js'
 import { pollUntil } from '../../time/poll.js'
 import type { Run } from '../run.js'
-import type { Collector, Waited } from './check.js'
+import type { Collector, ProbeResult } from './check.js'
 import type { MetricsSource } from './metrics-sources.js'
 
 /** Longer than two default election timeouts, after which a member notices that its leader is gone. */
 const SHORT_WINDOW_MS = 2500
 
-/** Holds a whole sync of 8 s. One that takes longer also fails the reads on its member. */
+/** Covers a whole disk sync of 8 s. A longer sync also fails the reads on its member. */
 const LONG_WINDOW_MS = 10_000
 
 /** A member that just started needs time to connect, and a silently dropped connection takes time to show. */
@@ -51,15 +51,15 @@ export const withMetrics = <Base extends Collector>(
   request: MetricsRequest,
 ): Base => ({
   ...collector,
-  details: async (waited: Waited) => {
+  details: async (probeResult: ProbeResult) => {
     try {
       const [details, afterProbe] = await Promise.all([
-        collector.details(waited),
-        readAfterProbe(waited, request),
+        collector.details(probeResult),
+        readAfterProbe(probeResult, request),
       ])
       return {
         ...details,
-        ...(await collectMetrics(run, waited, details.members ?? [], request, afterProbe)),
+        ...(await collectMetrics(run, probeResult, details.members ?? [], request, afterProbe)),
       }
     } finally {
       for (const source of request.sources) source.close?.()
@@ -68,22 +68,29 @@ export const withMetrics = <Base extends Collector>(
 })
 
 /**
- * Reads the metrics again if a member has ever had a slow sync. This uses the open connections, beside the
- * other details, so it costs neither a round trip nor a process.
+ * Reads the metrics again if a member has ever had a slow sync. This uses the open connections while the
+ * other details are read, so it costs neither a round trip nor a process.
  */
-const readAfterProbe = async ({ passedAtOnce }: Waited, { sources }: MetricsRequest): Promise<Readings> => {
+const readAfterProbe = async (
+  { passedFirstProbe }: ProbeResult,
+  { sources }: MetricsRequest,
+): Promise<Readings> => {
   const first = await Promise.all(sources.map((source) => source.first()))
   const read = valuesOf(first)
-  const isFree = !read.some(({ wasReadOnHost }) => wasReadOnHost)
-  if (!passedAtOnce || !isFree || !read.some(({ text }) => hasHadSlowSync(text))) return []
+  const isCheap = !read.some(({ wasReadOnHost }) => wasReadOnHost)
+  if (!passedFirstProbe || !isCheap || !read.some(({ text }) => hasHadSlowSync(text))) return []
   return Promise.all(
     sources.map(async (source, index) => (first[index]!.ok ? source.again() : first[index]!)),
   )
 }
 
+/**
+ * Compares the first reading with later ones if there is a sign of trouble, and then waits for peer
+ * connections.
+ */
 const collectMetrics = async (
   run: Run,
-  { verdict, passedAtOnce, reads }: Waited,
+  { verdict, passedFirstProbe, reads }: ProbeResult,
   members: readonly MemberSignals[],
   { sources, sites = [], windowMs }: MetricsRequest,
   afterProbe: Readings,
@@ -94,7 +101,7 @@ const collectMetrics = async (
       const signal = metricsSignal(first[index]!, reading, members[index]?.timeouts)
       return withNamedRoundTrips(signal, peersInReadings(run, verdict, last), roundTrips[index])
     })
-  // A member that was silent and is still down would only cost another timeout.
+  // A member that did not respond and is still down would only cost another timeout.
   const readAgain = (): Promise<Readings> =>
     Promise.all(
       sources.map((source, index) =>
@@ -113,7 +120,7 @@ const collectMetrics = async (
   })
   const hasTrouble =
     windowMs !== undefined ||
-    !passedAtOnce ||
+    !passedFirstProbe ||
     wasSlow ||
     signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected))
   const duringProbe = signalsUpTo(afterProbe)
@@ -133,7 +140,7 @@ const collectMetrics = async (
       first = first.map((reading, index) => (reading.ok ? reading : last[index]!))
       lengthMs = Math.max(lengthMs, elapsedMs()) + SHORT_WINDOW_MS
     } while (lengthMs < LONG_WINDOW_MS + SHORT_WINDOW_MS && isInconclusive(verdict, signalsUpTo(last)))
-    // These start a process on each host, and say nothing about a disk.
+    // Measuring round trips starts a process on each host, and is useless if only a disk is suspected.
     const roundTrips = sources.map(async (source, index) =>
       hasTrouble && last[index]!.ok ? source.roundTrips?.() : undefined,
     )
@@ -191,7 +198,7 @@ const metricsSignal = (
 
 type KernelTimes = readonly (number | undefined)[]
 
-/** etcd keeps the figures of members that were removed, so only those of `peers` are kept. */
+/** Labels round-trip times with member names, and drops removed members, which etcd still reports. */
 const withNamedRoundTrips = (
   signal: Signal<MetricsSignal>,
   peers: readonly PeerReport[],

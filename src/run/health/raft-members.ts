@@ -4,7 +4,7 @@ import type { HealthVerdict } from '../../health/verdict.js'
 import type { Site } from '../../host/site.js'
 import { askRaftMembers } from '../../observe/raft-members.js'
 
-/** Finds the members whose raft disagrees with the member list, and those without evidence. Never rejects. */
+/** Finds the members whose raft membership differs from the member list, or is unknown. Never rejects. */
 export const findRaftMismatches = async (
   { endpoints, members }: HealthVerdict,
   sites: readonly Site[],

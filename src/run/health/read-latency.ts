@@ -17,8 +17,8 @@ import type { Run } from '../run.js'
 export type TimedReads = Promise<readonly (ReadLatency | undefined)[]>
 
 /**
- * Times reads through the members that are given, in the order of the endpoints. With the result of such a
- * call as `measured`, it watches the members for a few seconds and adds their stalls. Never rejects.
+ * Times reads through the given members, in the order of the endpoints. If `measured` has the result of an
+ * earlier call, it watches the members for a few seconds and adds their stalls. Never rejects.
  */
 export type ReadTimer = (
   members: readonly (ServingMember | undefined)[],

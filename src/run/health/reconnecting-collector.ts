@@ -26,37 +26,38 @@ export interface ReconnectingCollector extends HostCollector {
   readonly close: () => Promise<void>
 }
 
-export interface FirstContact {
+export interface InitialConnection {
   /** The run before its members were located. */
-  readonly asked: Run
+  readonly initialRun: Run
   readonly sites: readonly Site[]
   readonly logins: Logins
 }
 
 /** Returns a `hostCollector` that logs in again after each probe, to the hosts without a connection. */
-export const reconnectingCollector = (run: Run, first: FirstContact): ReconnectingCollector => {
-  const { asked, logins } = first
-  const { members } = asked.inputs.desired
-  const late: HostSession[] = []
+export const reconnectingCollector = (run: Run, first: InitialConnection): ReconnectingCollector => {
+  const { initialRun, logins } = first
+  const { members } = initialRun.inputs.desired
+  const lateSessions: HostSession[] = []
   const pending = new Map<Member, Promise<unknown>>()
   const rejected = new Set(
     members.filter(({ name }) => logins.failures.has(name) && !isTransient(logins.failures.get(name))),
   )
   let { sites } = first
   let collector = hostCollector(run, sites)
-  let [located, isClosed] = [0, false]
+  let [locatedCount, isClosed] = [0, false]
 
-  const sessionOf = ({ name }: Member) => [...logins.sessions, ...late].find(({ member }) => member === name)
+  const sessionOf = ({ name }: Member) =>
+    [...logins.sessions, ...lateSessions].find(({ member }) => member === name)
   const connect = async (member: Member, { name, health, askedBy }: EndpointAnswers): Promise<void> => {
     const site = sites.find((one) => one.member === name)
     if (site) {
-      // Only a failed command tells a lost connection from a host that merely cannot query etcd.
+      // Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
       if (canQuery(site) && (!health.ok || askedBy !== undefined))
         await serviceState(site).catch(() => site.reconnect?.())
     } else if (sessionOf(member) === undefined) {
       const session = await logins.logIn(member)
       if (isClosed) await session.close()
-      else late.push(...withEtcdLogin([withCancellation(session, run.signal)], run.inputs))
+      else lateSessions.push(...withEtcdLogin([withCancellation(session, run.signal)], run.inputs))
     }
   }
   const connectOnce = (answer: EndpointAnswers, index: number): Promise<unknown> | undefined => {
@@ -71,10 +72,10 @@ export const reconnectingCollector = (run: Run, first: FirstContact): Reconnecti
     return pending.get(member)
   }
   const includeLateHosts = async (): Promise<void> => {
-    located = late.length
+    locatedCount = lateSessions.length
     const sessions = members.flatMap((member) => sessionOf(member) ?? []).filter((one) => !one.whyNotRoot)
     // The check goes on with the hosts that it has if the new ones cannot be used.
-    const found = await findMembers(asked, sessions).catch(() => undefined)
+    const found = await findMembers(initialRun, sessions).catch(() => undefined)
     const names = run.inputs.desired.members.map(({ name }) => name)
     if (found?.sites.every(({ member }) => names.includes(member)))
       collector = hostCollector(run, (sites = found.sites))
@@ -84,7 +85,7 @@ export const reconnectingCollector = (run: Run, first: FirstContact): Reconnecti
     from: collector.from,
     everyMs: collector.everyMs,
     probe: async () => {
-      if (late.length > located) await includeLateHosts()
+      if (lateSessions.length > locatedCount) await includeLateHosts()
       const probed = await collector.probe()
       const answers = run.inputs.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : []
       const hasOlderAttempt = pending.size > 0
@@ -93,7 +94,7 @@ export const reconnectingCollector = (run: Run, first: FirstContact): Reconnecti
       if (!answers.every(({ health }) => health.ok && health.value.healthy)) return probed
       // This may be the last probe, and a host may have booted during it. An older attempt can still fail.
       await waitAtMost(hasOlderAttempt ? connecting.then(connectAll) : connecting, LOGIN_WAIT_MS)
-      if (late.length === located) return probed
+      if (lateSessions.length === locatedCount) return probed
       await includeLateHosts()
       return collector.probe()
     },
@@ -104,7 +105,7 @@ export const reconnectingCollector = (run: Run, first: FirstContact): Reconnecti
     sites: () => sites,
     close: () => {
       isClosed = true
-      return closeSessions(late)
+      return closeSessions(lateSessions)
     },
   }
 }

@@ -1,4 +1,4 @@
-/** The login of a check without root or with `endpoints` can repair nothing, so its advice names another. */
+/** A check without root or with `endpoints` can repair nothing, so its advice says which login to use. */
 import { Failure, type Problem } from '../../failure.js'
 import type { SignalSource } from '../../health/signals.js'
 import type { HealthVerdict } from '../../health/verdict.js'
@@ -8,7 +8,7 @@ const REPAIR_LOGIN = {
   endpoints: 'with hosts and the SSH login that you deploy with, instead of endpoints',
 }
 
-/** Covers the advice of warnings, and advice that has no exact command. */
+/** Returns a note on that login, for the advice of warnings and for advice that has no exact command. */
 export const repairLoginNotes = ({ findings }: HealthVerdict, from: SignalSource): readonly string[] =>
   from === 'hosts' || findings.length === 0
     ? []

@@ -1,3 +1,5 @@
+// Reads the health signals that need root on each member's host: settings, certificates, journal and service.
+
 import { shell } from '../../advised-command.js'
 import type { Desired } from '../../cluster/desired.js'
 import type { LockHolder } from '../../cluster/lock-holder.js'
@@ -24,17 +26,17 @@ import { readMemberJournal } from '../../observe/health/journal.js'
 import { CA_NOT_LOADED } from '../../plan/certificates/outdated-ca.js'
 import { riskySettings } from '../../plan/warnings/risks.js'
 import { sandboxWarning, settingWarnings, unprovenSwitchWarning } from '../../plan/warnings/weak-settings.js'
-import { locksOf } from '../locate/sites.js'
+import { locksToTake } from '../locate/sites.js'
 import type { Run } from '../run.js'
 
-export interface Running {
+export interface HostInspection {
   /** In the order of `hosts`. */
   readonly members: readonly MemberSignals[]
   readonly certificates: readonly MemberPems[]
   /** etcd's own request timeout, in milliseconds. */
   readonly requestMs: number
   readonly readings: readonly MemberReading[]
-  /** False if every host has said that it has no record of an unfinished restore. */
+  /** False if every host has reported that it has no record of an unfinished restore. */
   readonly mayBeRestoring: boolean
   /** Another run, which holds the lock on one of the hosts. */
   readonly otherRun: LockHolder | undefined
@@ -93,7 +95,7 @@ const hostGaps = (gap: Gap): MemberSignals => ({
 export const withoutHostSignals = (reason: string): MemberSignals => hostGaps(expectedGap(reason))
 
 const filesOfOtherRuns = (desired: Desired, site: Site): RunFiles => ({
-  lock: lockFilePath(locksOf({ desired, sites: [site] })[0]!.serviceName),
+  lock: lockFilePath(locksToTake({ desired, sites: [site] })[0]!.serviceName),
   turn: turnMarkerPath(site.layout.serviceName, {}),
 })
 
@@ -101,7 +103,7 @@ const filesOfOtherRuns = (desired: Desired, site: Site): RunFiles => ({
 export const inspectRunningMembers = async (
   { inputs: { desired }, startedAt, locks }: Run,
   sites: readonly Site[],
-): Promise<Running> => {
+): Promise<HostInspection> => {
   const reasons = new Map<string, string>()
   const replies = await Promise.all(
     sites.map((site) =>

@@ -1,4 +1,4 @@
-/** `health` for logins that cannot run commands as root. It asks each member's metrics port through sshd. */
+/** `health` for logins that cannot become root. It queries each member's metrics port through sshd. */
 import type { Desired } from '../../cluster/desired.js'
 import { DEFAULT_PEER_PORT } from '../../cluster/paths.js'
 import { coversLoopback, METRICS_URL, metricsPorts, metricsUrlAt } from '../../etcd/flags/flags.js'
@@ -10,7 +10,7 @@ import type { Site } from '../../host/site.js'
 import { issueCheckedCertificates } from '../certificates/client-access.js'
 import { makeSite } from '../locate/sites.js'
 import type { Run } from '../run.js'
-import { gateOnHealth } from './check.js'
+import { requireHealthy } from './check.js'
 import { hostRoute, type Logins } from './host-routes.js'
 import { metricsPortCollector } from './metrics-port-collector.js'
 
@@ -34,18 +34,18 @@ export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void>
         : [],
     ),
   )
-  requireNoNeedOfRoot(run, sites, refusals)
+  requireCheckableWithoutRoot(run, sites, refusals)
   for (const { member, whyNotRoot } of sessions)
     run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`)
   const hosts = desired.members.map((member) => hostRoute(member, logins))
   const collector = metricsPortCollector(run, hosts, metricsUrl)
   run.progress.readings = { from: 'metrics', members: [] }
   try {
-    await gateOnHealth(run, collector)
+    await requireHealthy(run, collector)
   } catch (error) {
     const { verdict } = run.progress
     throw verdict && error instanceof Failure
-      ? failureByMetrics(error, verdict, { metricsUrl, refusals })
+      ? rewordForMetricsCheck(error, verdict, { metricsUrl, refusals })
       : error
   } finally {
     collector.close()
@@ -54,10 +54,10 @@ export const healthWithoutRoot = async (run: Run, logins: Logins): Promise<void>
   await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' })
 }
 
-const notAsked = ({ endpoints }: HealthVerdict): HealthVerdict['endpoints'] =>
+const unqueriedEndpoints = ({ endpoints }: HealthVerdict): HealthVerdict['endpoints'] =>
   endpoints.filter(({ error }) => isUnasked(error))
 
-/** Returns the first URL in `metrics-urls` that answers on loopback without TLS, as it is asked there. */
+/** Returns the loopback URL for the first entry of `metrics-urls` that listens on loopback without TLS. */
 const namedMetricsUrl = ({ etcd }: Desired): string | undefined => {
   const ports = metricsPorts(etcd)
   const [port] = (etcd.metricsUrls ?? []).flatMap((url) => ports.filter((one) => coversLoopback(url, one)))
@@ -65,10 +65,10 @@ const namedMetricsUrl = ({ etcd }: Desired): string | undefined => {
 }
 
 /**
- * Throws Failure if an input asks for a check that the metrics port cannot do, or if the inputs may mean a
- * second cluster on the hosts, whose port only its unit would tell.
+ * Throws Failure if an input requests a check that the metrics port cannot do, or if the inputs may select a
+ * second cluster on the hosts, whose metrics port is only known from its unit.
  */
-const requireNoNeedOfRoot = (
+const requireCheckableWithoutRoot = (
   { inputs: { desired } }: Run,
   sites: readonly Site[],
   refusals: ProblemList,
@@ -105,19 +105,19 @@ const requireNoNeedOfRoot = (
   })
 }
 
-/** The failure blames no member that could not be asked. */
-const failureByMetrics = (
+/** Rewords a failure so that it does not blame members that could not be queried. */
+const rewordForMetricsCheck = (
   failure: Failure,
   verdict: HealthVerdict,
   { metricsUrl, refusals }: { readonly metricsUrl: string; readonly refusals: ProblemList },
 ): Failure => {
-  const unasked = notAsked(verdict)
+  const unqueried = unqueriedEndpoints(verdict)
   const { host } = new URL(metricsUrl)
-  if (unasked.some(({ error }) => error !== NO_LISTENER)) {
-    const isForbidden = unasked.some(({ error }) => error === NO_FORWARDING)
+  if (unqueried.some(({ error }) => error !== NO_LISTENER)) {
+    const isForbidden = unqueried.some(({ error }) => error === NO_FORWARDING)
     return failure.withFacts({
       what: 'the health of the cluster cannot be checked',
-      state: `${verdict.endpoints.length - unasked.length} of ${verdict.endpoints.length} members could be queried`,
+      state: `${verdict.endpoints.length - unqueried.length} of ${verdict.endpoints.length} members could be queried`,
       next: isForbidden
         ? `let the login forward to ${host} (AllowTcpForwarding and PermitOpen in sshd_config, port-forwarding and permitopen="${host}" in authorized_keys), or let it become root`
         : 'check the hosts named here: without root, a member can be queried only on its own host',

@@ -30,10 +30,16 @@ import { staysOurs } from '../../plan/state/old-unit.js'
 import { withWayToListeners } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
 import type { DiscoveryContext } from '../run.js'
-import { searchHost, withPortsOf, failureBeforeAnyChange, discoverMember, requireToolkits } from './search.js'
+import {
+  searchHost,
+  withPortsOf,
+  failureBeforeAnyChange,
+  discoverMember,
+  requireClientTools,
+} from './search.js'
 import { type Located, makeSites } from './sites.js'
 
-/** A cluster whose members were found, and what they showed. */
+/** A cluster whose members were located and observed. */
 export interface LocatedAndObserved extends Located {
   readonly observed: Observed
 }
@@ -47,8 +53,8 @@ interface ExaminedHost {
 }
 
 /**
- * Checks whether an etcd's service or container has "events" in its name, while no input chooses a service or
- * port. Kubernetes keeps events in a second cluster, which is meant only if an input chooses it.
+ * Checks whether an etcd's service or container has "events" in its name, while no input selects a service or
+ * port. Kubernetes keeps events in a second cluster, which an input must select explicitly.
  */
 const isUnchosenEventsEtcd = (
   etcd: EtcdCandidate,
@@ -56,8 +62,8 @@ const isUnchosenEventsEtcd = (
 ): boolean => (serviceName ?? peerPort ?? clientPort) === undefined && /events/i.test(etcd.owner)
 
 /**
- * Searches the hosts for the cluster that `given` describes, and observes it at the places found. Returns
- * undefined if no member is another tool's or must leave its layout. Changes nothing. Throws Failure.
+ * Searches the hosts for the cluster that `given` describes, and observes it at the paths and ports found.
+ * Returns undefined if no member is adopted or must leave its layout. Changes nothing. Throws Failure.
  */
 export const observeAdopted = async (
   run: DiscoveryContext,
@@ -98,7 +104,7 @@ export const observeAdopted = async (
     }),
   )
   if (hosts.every(({ discovery }) => discovery === undefined)) return undefined
-  const firstPassAs = async (desired: Desired) => {
+  const observeAs = async (desired: Desired) => {
     const sites = makeSites(
       sessions,
       desired,
@@ -107,12 +113,12 @@ export const observeAdopted = async (
     const facts = hosts.map((host) => host.facts)
     return { desired, sites, firstPass: await observeFirstPass(desired, sites, facts) }
   }
-  const first = await firstPassAs(desiredForAdoptedCluster(run, hosts, model, []))
+  const first = await observeAs(desiredForAdoptedCluster(run, hosts, model, []))
   // Only the member list has the name of a member whose host was wiped.
   const listed = desiredForAdoptedCluster(run, hosts, model, first.firstPass.observed.cluster?.members ?? [])
   const { firstPass, ...located } =
-    joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await firstPassAs(listed)
-  requireToolkits(
+    joinedMemberNames(listed) === joinedMemberNames(first.desired) ? first : await observeAs(listed)
+  requireClientTools(
     run,
     located.sites.filter(({ discovery }, index) => discovery && etcds[index]?.running),
   )
@@ -145,8 +151,8 @@ const withPathFacts = async (found: LocatedAndObserved): Promise<LocatedAndObser
 
 /**
  * Reads the service and files of one host's etcd, and returns its name, discovery and facts. A container gets
- * no facts. A host without etcd, or with this action's unit and no new layout ahead, gets no discovery
- * either.
+ * no facts. A host without etcd gets no discovery either, nor does one that keeps this action's unit and
+ * layout.
  */
 const examineMemberOnHost = async (
   run: DiscoveryContext,
@@ -204,10 +210,10 @@ const desiredForAdoptedCluster = (
   )
   const [first] = layouts
   if (desired.ownLayout || first === undefined) return located
-  const hasOurs = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
+  const hasOwnMember = hosts.some(({ etcdName, discovery }) => etcdName !== '' && discovery === undefined)
   return {
     ...located,
-    layout: hasOurs ? located.layout : first[1],
+    layout: hasOwnMember ? located.layout : first[1],
     layouts: Object.fromEntries(layouts),
     givenLayout: givenPlaces,
   }

@@ -1,8 +1,8 @@
 /**
- * Finds and observes the members for the operations that configure them. The first pass of the observation
- * follows the inputs and the units, and runs only once if they describe the hosts. Otherwise its result shows
- * which places to inspect next. Only the last attempt is completed, because at wrong places healthy members
- * seem to have lost their quorum.
+ * Locates and observes the members for the operations that configure them. The observation's first round trip
+ * uses the paths and ports from the inputs and the units. If its result reveals other paths or ports, it is
+ * repeated with those. Only the last attempt is completed, because at the wrong paths or ports healthy
+ * members seem to have lost their quorum.
  */
 import { type Desired, isGiven } from '../../cluster/desired.js'
 import type { HostObserved } from '../../cluster/observed-host.js'
@@ -28,7 +28,7 @@ import {
   guessUnsetInputs,
 } from '../../plan/unset-inputs/kept-inputs.js'
 import type { HostSession } from '../../ssh/port.js'
-import { type DiscoveryContext, runFor } from '../run.js'
+import { type DiscoveryContext, withDesired } from '../run.js'
 import { observeAdopted, type LocatedAndObserved } from './adopted.js'
 import { makeSites, makeSite } from './sites.js'
 import { readUnits } from './units.js'
@@ -41,76 +41,77 @@ export const newMemberFinder = (
   run: DiscoveryContext,
   sessions: readonly HostSession[],
 ): (() => Promise<LocatedAndObserved>) => {
-  let asked = run.inputs.desired
+  let requested = run.inputs.desired
   let last: Desired | undefined
   let search: GivenPaths | undefined
-  const adopted = async (desired: Desired) => {
-    const found = search && (await observeAdopted(runFor(run, desired), sessions, search))
+  const findAdopted = async (desired: Desired) => {
+    const found = search && (await observeAdopted(withDesired(run, desired), sessions, search))
     if (!found?.desired.ownLayout || !found.observed.hosts.some((host) => host.adopted)) return found
-    const completed = await withNewLayoutFacts(asked, found)
+    const completed = await withNewLayoutFacts(requested, found)
     last = completed.desired
     return completed
   }
   return async () => {
-    const again = last && (await adopted(last))
+    const again = last && (await findAdopted(last))
     if (again) return again
-    const { desired, firstPass } = await firstPassInOwnLayout(asked, last, sessions)
-    const former = formerPlaces(desired, firstPass.observed)
+    const { desired, firstPass } = await firstRoundTripInOwnLayout(requested, last, sessions)
+    const former = formerLayoutToSearch(desired, firstPass.observed)
     last = former ? { ...desired, ownLayout: true } : desired
     search = former ?? placesToSearchFor(desired, firstPass.observed, run.inputs.givenPlaces)
-    const found = await adopted(last)
+    const found = await findAdopted(last)
     if (found) return found
     search = undefined
-    asked = withSettledInputs(asked, last)
+    requested = withSettledInputs(requested, last)
     return { desired, sites: makeSites(sessions, desired), observed: await firstPass.complete() }
   }
 }
 
 /**
- * Each repetition of the observation's first pass may show one more thing: the service, its places, and the
- * name of a member without a unit.
+ * Each repetition of the first round trip may reveal one more thing: the service, its paths and ports, and
+ * the name of a member without a unit.
  */
-const MAX_PASSES = 4
+const MAX_ATTEMPTS = 4
 
 const withServiceName = (desired: Desired, serviceName: string): Desired => ({
   ...desired,
   layout: { ...desired.layout, serviceName },
 })
 
-const guessFromUnits = async (asked: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
+const guessFromUnits = async (requested: Desired, sessions: readonly HostSession[]): Promise<Desired> =>
   guessUnsetInputs(
-    asked,
-    (await readUnits(sessions, asked)).map((reply) => reply?.unit ?? ''),
+    requested,
+    (await readUnits(sessions, requested)).map((reply) => reply?.unit ?? ''),
   )
 
 /**
- * Runs the first pass of an observation of the hosts in this action's layout, and fills in the unset inputs,
- * including the service name. Repeats the pass a few times while it shows other places. Returns the inputs
- * with the result of the last repetition. `last` has the inputs of the previous observation. Throws Failure.
+ * Makes the first round trip of an observation in this action's layout, and fills in the unset inputs,
+ * including the service name. Repeats it a few times while it reveals other paths or ports. Returns the
+ * inputs with the last result. `last` has the inputs of the previous observation. Throws Failure.
  */
-const firstPassInOwnLayout = async (
-  asked: Desired,
+const firstRoundTripInOwnLayout = async (
+  requested: Desired,
   last: Desired | undefined,
   sessions: readonly HostSession[],
 ): Promise<{ readonly desired: Desired; readonly firstPass: FirstPass }> => {
-  let desired = last ?? (await guessFromUnits(asked, sessions))
-  for (let passes = 1; ; passes++) {
+  let desired = last ?? (await guessFromUnits(requested, sessions))
+  for (let attempts = 1; ; attempts++) {
     const firstPass = await observeFirstPass(desired, makeSites(sessions, desired))
-    const service = !last && passes === 1 ? otherServiceMeant(asked, firstPass.observed.hosts) : undefined
+    const service =
+      !last && attempts === 1 ? otherServiceMeant(requested, firstPass.observed.hosts) : undefined
     const next = service
-      ? await guessFromUnits(withServiceName(asked, service), sessions)
-      : fillUnsetInputs(withServiceName(asked, desired.layout.serviceName), firstPass.observed)
+      ? await guessFromUnits(withServiceName(requested, service), sessions)
+      : fillUnsetInputs(withServiceName(requested, desired.layout.serviceName), firstPass.observed)
     if (!needsAnotherPass(desired, next)) return { desired: next, firstPass }
-    if (passes === MAX_PASSES) return { desired, firstPass }
+    if (attempts === MAX_ATTEMPTS) return { desired, firstPass }
     desired = next
   }
 }
 
 /**
  * Returns the peer port or service name to search for if this action's members run under another service name
- * or at other places than a deploy asks for; otherwise undefined.
+ * or at other paths than a deploy requests; otherwise undefined.
  */
-const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPaths | undefined => {
+const formerLayoutToSearch = (desired: Desired, { hosts }: Observed): GivenPaths | undefined => {
   if (desired.operation !== 'deploy') return undefined
   const peerPort = peerPortOfServiceToRename(desired, hosts)
   if (peerPort !== undefined) return { peerPort }
@@ -122,17 +123,20 @@ const formerPlaces = (desired: Desired, { hosts }: Observed): GivenPaths | undef
 
 /**
  * Completes an observation of members that must leave their layout: fills in the new layout, and reads what
- * each host has at the new places. If the default `ca-dir` is taken, chooses another, unless the input is set
- * or a member is already this action's.
+ * each host has at the new paths. If the default `ca-dir` is in use, chooses another, unless the input is set
+ * or this action already manages a member.
  */
-const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Promise<LocatedAndObserved> => {
+const withNewLayoutFacts = async (
+  requested: Desired,
+  found: LocatedAndObserved,
+): Promise<LocatedAndObserved> => {
   const { hosts } = found.observed
   const { serviceName } = found.desired.layout
   const named = withNames(
-    withServiceName(asked, serviceName),
+    withServiceName(requested, serviceName),
     hosts.map(({ member }) => member),
   )
-  const kept = fillUnsetInputs({ ...named, ownLayout: true }, found.observed)
+  const filled = fillUnsetInputs({ ...named, ownLayout: true }, found.observed)
   const observe = async (desired: Desired): Promise<LocatedAndObserved> => ({
     desired,
     sites: found.sites.map((site) => makeSite(site, desired, site.discovery)),
@@ -143,20 +147,20 @@ const withNewLayoutFacts = async (asked: Desired, found: LocatedAndObserved): Pr
       ),
     },
   })
-  const first = await observe(kept)
-  const isChosen = isGiven(asked, 'ca-dir') || presentMembers(kept, hosts).some(({ isOurs }) => isOurs)
+  const first = await observe(filled)
+  const isChosen = isGiven(requested, 'ca-dir') || presentMembers(filled, hosts).some(({ isOurs }) => isOurs)
   // The default directory is often Kubernetes' own.
   const isTaken = ({ destination, ...host }: HostObserved): boolean =>
     destination !== undefined &&
-    ((hasOtherCa(kept, destination) && !keepsTlsFiles(kept, host)) ||
+    ((hasOtherCa(filled, destination) && !keepsTlsFiles(filled, host)) ||
       (destination.exposed ?? []).some(({ of }) => of === 'ca'))
   return isChosen || !first.observed.hosts.some(isTaken)
     ? first
-    : observe({ ...kept, layout: { ...kept.layout, caDir: separateCaDir(serviceName) } })
+    : observe({ ...filled, layout: { ...filled.layout, caDir: separateCaDir(serviceName) } })
 }
 
 /**
- * Reads what an adopted member's host has at the places of the new layout, and adds that as `destination`. An
+ * Reads what an adopted member's host has at the paths of the new layout, and adds that as `destination`. An
  * unconfirmed change there also sets the host's `unconfirmed`. Other hosts stay unchanged.
  */
 const withNewLayoutFactsOfHost = async (

@@ -1,6 +1,6 @@
 /**
- * Finds the members for the operations that change no configuration, before any lock is taken. A unit that
- * follows our rules tells all in one round trip. Otherwise the hosts are searched.
+ * Locates the members for the operations that change no configuration, before any lock is taken. If a unit
+ * follows etcd-deploy's conventions, one round trip is enough. Otherwise the hosts are searched.
  */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import type { Member } from '../../cluster/member.js'
@@ -27,11 +27,11 @@ import {
 import { describeOurUnit } from '../../plan/state/present-members.js'
 import { withAddressesInForce } from '../../plan/unset-inputs/kept-addresses.js'
 import type { HostSession } from '../../ssh/port.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import {
   memberOn,
   searchHost,
-  requireToolkits,
+  requireClientTools,
   withPortsOf,
   failureBeforeAnyChange,
   discoverMember,
@@ -43,30 +43,30 @@ const filesMissingOnAllHosts = (layout: Layout, replies: readonly MissingFiles[]
   NEEDED_FILES.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))))
 
 /**
- * Finds the cluster that the inputs mean. Returns its sites, and the inputs with its real names and places.
- * Throws Failure if there is no such cluster, or if it cannot be queried and waiting would not help. Only
- * tests pass `unitDir`.
+ * Finds the cluster that the inputs select. Returns its sites, and the inputs with its real names, paths and
+ * ports. Throws Failure if there is no such cluster, or if it cannot be queried and waiting would not help.
+ * Only tests pass `unitDir`.
  */
 export const findMembers = async (
-  asked: Run,
+  initialRun: Run,
   sessions: readonly HostSession[],
   unitDir = UNIT_DIR,
 ): Promise<Located> => {
-  const { desired: inHosts, givenPlaces: given } = asked.inputs
-  const { dropIn } = overridePaths(inHosts.layout, unitDir)
+  const { desired: requested, givenPlaces: given } = initialRun.inputs
+  const { dropIn } = overridePaths(requested.layout, unitDir)
   const unitsIn = async (layout: Layout) =>
     (await readUnits(sessions, { layout }, unitDir)).flatMap((reply, index) =>
-      reply ? { member: memberOn(inHosts, sessions[index]!), ...reply } : [],
+      reply ? { member: memberOn(requested, sessions[index]!), ...reply } : [],
     )
-  const units = await unitsIn(inHosts.layout)
+  const units = await unitsIn(requested.layout)
   const desired = withAddressesInForce(
-    inHosts,
+    requested,
     new Map(units.map(({ member, unit }) => [member.name, describeOurUnit(unit)])),
   )
-  const run = runFor(asked, desired)
+  const run = withDesired(initialRun, desired)
   if (units.length === 0) return locatedByInputs(desired, sessions)
   const missing = filesMissingOnAllHosts(desired.layout, units)
-  // Our drop-in may start another release than the one that the unit names.
+  // Our drop-in may start a different release from the one in the unit.
   const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
     ? 'other'
     : layoutInUnits(desired, units)
@@ -80,12 +80,12 @@ export const findMembers = async (
         return locatedByInputs({ ...desired, layout: tried }, sessions)
     }
   }
-  // People have copied the files of another tool's cluster to our names, and set the inputs for them.
+  // Some users copy etcdctl and the certificate of an adopted cluster to our file names, and set the inputs.
   const hasCopies = inUnits === undefined && missing.length === 0
   const isSpelledOut = NEEDED_FILES.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '')
   if (hasCopies && isSpelledOut && desired.etcd.peerPort === DEFAULT_PEER_PORT)
     return locatedByInputs(desired, sessions)
-  return run.part('Find the members', () => searchHosts(run, sessions, hasCopies))
+  return run.group('Find the members', () => searchHosts(run, sessions, hasCopies))
 }
 
 /**
@@ -113,8 +113,8 @@ const mergeLayout = (
 
 /**
  * Searches for the cluster, and logs how it is queried. Returns its sites, and the inputs with its names,
- * ports, data directory and quota. With `hasCopies` (etcdctl and a certificate are in place), the inputs
- * count if none can be queried. Throws Failure.
+ * ports, data directory and quota. With `hasCopies` (etcdctl and a certificate are at the paths in the
+ * inputs), falls back to the inputs if no member can be queried. Throws Failure.
  */
 const searchHosts = async (
   run: Run,
@@ -140,7 +140,7 @@ const searchHosts = async (
     ),
   )
   if (hasCopies && model.running && !unnamed.some(canQuery)) return locatedByInputs(desired, sessions)
-  requireToolkits(run, unnamed)
+  requireClientTools(run, unnamed)
   const members = withListedNames(atUrls.members, await requireMemberList(atUrls, unnamed.filter(canQuery)))
   const found = withDataOf(withPortsOf({ ...desired, members }, model), model, givenPlaces.dataDir)
   const sites = unnamed.map((site, index) => {

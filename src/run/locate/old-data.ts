@@ -1,4 +1,4 @@
-/** Finds the data that this action has set aside. It needs only hosts and a login, and no running etcd. */
+/** Finds old data: the data directories that this action has renamed and kept. It needs no running etcd. */
 import { formerPath, type OldDataListing } from '../../cluster/data/old-data.js'
 import { stayingAndLeavingMembers, type Desired } from '../../cluster/desired.js'
 import { errorSentence } from '../../failure.js'
@@ -12,13 +12,13 @@ import type { Run } from '../run.js'
 import { searchHost } from './search.js'
 
 /**
- * Lists the data that this action has set aside for the cluster that the inputs mean, the newest first.
- * `folders` are further data directories to search next to. Warns of hosts that cannot be read.
+ * Lists the old data of the cluster that the inputs select, the newest first. Also searches next to the data
+ * directories in `dataDirs`. Warns of hosts that cannot be read.
  */
 export const findOldData = async (
   { ci, inputs: { desired, givenPlaces }, signal, startedAt }: Run,
   sessions: readonly (HostSession & Pick<Site, 'discovery'>)[],
-  folders: readonly string[] = [],
+  dataDirs: readonly string[] = [],
 ): Promise<OldDataListing> => {
   const warn = (error: unknown): never[] => {
     signal.throwIfAborted()
@@ -40,12 +40,12 @@ export const findOldData = async (
     const isByName = choice.kind === 'none' && (givenPlaces.peerPort ?? givenPlaces.clientPort) === undefined
     const named = etcds.find(({ serviceName }) => isByName && serviceName === desired.layout.serviceName)
     const own = choice.kind === 'found' ? choice.etcds[index] : named
-    const { serviceName, foreign, ...places } = oldDataLocations(desired.layout, own, all)
-    const listed = await oldDataOn(session, { serviceName, folders: [...places.folders, ...folders] })
+    const { serviceName, foreign, ...locations } = oldDataLocations(desired.layout, own, all)
+    const listed = await oldDataOn(session, { serviceName, folders: [...locations.folders, ...dataDirs] })
     const found = listed.map((one) =>
       foreign.includes(formerPath(one.path)) ? { ...one, isShared: true as const } : one,
     )
-    // Only the service whose lock a run holds may lose data.
+    // Only old data of the service that the run has locked may be deleted.
     const isLocked = serviceName === (session.discovery?.serviceName ?? desired.layout.serviceName)
     return { member: session.member, serviceName, isLocked, found }
   })
@@ -61,10 +61,10 @@ export const findOldData = async (
 }
 
 /**
- * Returns `found` with the layout of `asked`, except for the service name. Old data may lie next to the
- * directories in `asked`, even if the cluster has moved away from them.
+ * Returns `found` with the layout of `requested`, except for the service name. Old data may be next to the
+ * requested directories, even if the cluster has moved away from them.
  */
-export const withGivenDirectories = (found: Desired, asked: Desired): Desired => ({
+export const withGivenDirectories = (found: Desired, requested: Desired): Desired => ({
   ...found,
-  layout: { ...asked.layout, serviceName: found.layout.serviceName },
+  layout: { ...requested.layout, serviceName: found.layout.serviceName },
 })

@@ -1,4 +1,4 @@
-/** Searches the hosts for the cluster that is meant, and for what it takes to query its members. */
+/** Searches the hosts for the selected cluster, and for the client tools that can query its members. */
 import { type Desired, stayingAndLeavingMembers } from '../../cluster/desired.js'
 import { type Member, portOf } from '../../cluster/member.js'
 import type { EtcdCandidate } from '../../cluster/observed-host.js'
@@ -26,7 +26,7 @@ import { makeSite } from './sites.js'
 export const failureBeforeAnyChange = (facts: FailureFacts): Failure =>
   new Failure({ ...facts, ...NOTHING_CHANGED })
 
-/** A host with the member that the inputs have for it, and all its etcds. */
+/** A host with its member from the inputs, and every etcd that was found on it. */
 export interface SearchedHost extends HostEtcds {
   readonly session: HostSession
   /** The etcds that `destroy` has removed from it; empty unless they were asked for. */
@@ -37,8 +37,8 @@ export const memberOn = (desired: Desired, session: HostSession): Member =>
   stayingAndLeavingMembers(desired).find(({ name }) => name === session.member)!
 
 /**
- * Finds a host's etcd services and containers, which of their names stand for the member's address, and on
- * request its destroyed members. Throws Failure.
+ * Finds a host's etcd services and containers, which of their host names resolve to the member's address, and
+ * optionally its destroyed members. Throws Failure.
  */
 export const searchHost = async (
   session: HostSession,
@@ -58,12 +58,12 @@ export const searchHost = async (
 }
 
 /**
- * Returns the inputs with the peer port of `model`, a member's etcd, and the service name that names its
- * lock. The client port comes from the first member's URL in `desired`.
+ * Returns the inputs with the peer port of `model`, a member's etcd, and the service name for its lock. The
+ * client port comes from the first member's URL in `desired`.
  */
 export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => {
   const peerPort = peerPortOf(model)
-  // The service names the lock. A container's own name changes when it is created again.
+  // The lock needs a stable name, and a container's own name changes when it is created again.
   const serviceName = model.serviceName ?? (peerPort === DEFAULT_PEER_PORT ? 'etcd' : `etcd-${peerPort}`)
   return {
     ...desired,
@@ -73,8 +73,8 @@ export const withPortsOf = (desired: Desired, model: EtcdCandidate): Desired => 
 }
 
 /**
- * Returns the discovery of a host's member, after checking the files of `etcd` if that runs. For a backup,
- * its toolkit must include a binary that verifies snapshots. Throws Failure.
+ * Returns the discovery of a host's member, after checking the files of `etcd` if it is running. For a
+ * backup, the client tools must include a binary that verifies snapshots. Throws Failure.
  */
 export const discoverMember = async (
   { inputs: { desired, givenPlaces } }: DiscoveryContext,
@@ -91,7 +91,7 @@ export const discoverMember = async (
 }
 
 /**
- * Returns a host's toolkit for a backup, or the reason why it has none. Before 3.6, etcdctl can stand in for
+ * Returns a host's client tools for a backup, or the reason why it has none. Before 3.6, etcdctl can replace
  * a missing etcdutl.
  */
 const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Discovery['toolkit']> => {
@@ -107,7 +107,7 @@ const withSnapshotTool = async (site: Site, { toolkit }: Discovery): Promise<Dis
  * Throws Failure unless enough hosts can query their running members: all if the members take turns,
  * otherwise one. Warns of those that cannot.
  */
-export const requireToolkits = (
+export const requireClientTools = (
   { ci, inputs: { desired } }: DiscoveryContext,
   sites: readonly Site[],
 ): void => {

@@ -1,5 +1,6 @@
 /**
- * Makes each member's `Site`. Outside this directory, only the planners know a layout of the whole cluster.
+ * Builds each member's `Site`: its SSH session with its layout. Outside this directory, only the planners use
+ * a layout for the whole cluster.
  */
 import { applyDetours } from '../../cluster/addresses.js'
 import { type Desired, stayingAndLeavingMembers, type Layout, layoutOf } from '../../cluster/desired.js'
@@ -23,13 +24,13 @@ export interface Located {
   readonly sites: readonly Site[]
 }
 
-/** Gives the sessions the login to etcd, if the inputs have one. Every site that is made of them keeps it. */
+/** Adds the etcd login to the sessions, if the inputs have one. Sites built from them keep it. */
 export const withEtcdLogin = (sessions: readonly HostSession[], inputs: Inputs): readonly EtcdSession[] => {
   const login = etcdLoginOf(inputs)
   return login ? sessions.map((session) => ({ ...session, login })) : sessions
 }
 
-/** Returns the site of a session's member. Without a discovery, it lives where `desired` says. */
+/** Returns the site of a session's member. Without a discovery, the layout comes from `desired`. */
 export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Discovery): Site => {
   const { member, target, run, hold, openTcp, close, ping, reconnect, login } = session
   const wanted = layoutOf(desired, { name: member })
@@ -55,7 +56,7 @@ export const makeSite = (session: EtcdSession, desired: Desired, discovery?: Dis
 const takingDetours = (openTcp: Site['openTcp'], detours: Site['detours']): Site['openTcp'] =>
   detours ? (address, ...rest) => openTcp(applyDetours(detours, address), ...rest) : openTcp
 
-/** A path at which scripts find nothing, and nobody can put anything. */
+/** A path that cannot exist or be created. */
 const NOWHERE = '/dev/null/none'
 
 /**
@@ -85,8 +86,8 @@ export const makeSites = (
   )
 
 /**
- * Returns the cluster with a site for each session, taking the inputs' word for where its members live. Some
- * hosts may lack a session.
+ * Returns the cluster with a site for each session, trusting the layout in the inputs. Some hosts may lack a
+ * session.
  */
 export const locatedByInputs = (desired: Desired, sessions: readonly HostSession[]): Located => ({
   desired,
@@ -101,8 +102,8 @@ export const overSessions = (sites: readonly Site[], sessions: readonly HostSess
   })
 
 /**
- * Returns the sites on which a step works. A member that the step sets up or hands over gets its new places,
- * as does one whose hand-over was interrupted. Any other member keeps the places where it was found.
+ * Returns the sites on which a step works. A member gets its new layout if the step sets it up or moves it to
+ * that layout, or if such a move was interrupted. Any other member keeps the layout in which it was found.
  */
 export const sitesForStep = (
   sites: readonly Site[],
@@ -131,7 +132,7 @@ export interface ServiceLock {
  * Returns the locks to take on each host: that of the member's service and, if the service is being renamed,
  * that of the new name.
  */
-export const locksOf = ({ desired: { layout, ownLayout }, sites }: Located): readonly ServiceLock[] =>
+export const locksToTake = ({ desired: { layout, ownLayout }, sites }: Located): readonly ServiceLock[] =>
   sites.flatMap((session) => {
     const names = [session.discovery?.serviceName ?? layout.serviceName, ownLayout ? layout.serviceName : []]
     return [...new Set(names.flat())].map((serviceName) => ({ session, serviceName }))

@@ -1,4 +1,4 @@
-/** The first thing that every finder knows: the unit of the service that the inputs name. */
+/** Reads the unit of the service in the inputs, which is the first step of locating members. */
 import type { Desired, Layout } from '../../cluster/desired.js'
 import { tlsFilePaths, overridePaths, toolPath, UNIT_DIR, unitPath } from '../../cluster/paths.js'
 import { filesQuery, type MissingFiles, missingFiles } from '../../host/files.js'

@@ -1,5 +1,5 @@
 /** `restore-keys` and `plan-restore-keys`. The cluster keeps running. */
-import { carryOut } from '../../apply/carry-out.js'
+import { applyStages } from '../../apply/apply-stages.js'
 import { withState } from '../../apply/context.js'
 import type { ChosenSnapshot, RestoreRequest } from '../../cluster/data/snapshots.js'
 import { describeSnapshotContents, prefixRange, widestPrefixes } from '../../cluster/keys/keys.js'
@@ -22,13 +22,13 @@ import { createApplyContext } from '../context/context.js'
 import { finalChecks } from '../deploy/final-checks.js'
 import { showPlan } from '../deploy/show-plan.js'
 import { type Observation, observeHosts } from '../observation.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import { withLocatedMembers } from '../sessions.js'
 import { type ScratchMember, withScratchMember } from './scratch.js'
 import { prepareSource, type SnapshotSource } from './source.js'
 
 /** The host that opens the snapshot, and whose member gets the writes. */
-interface Workplace {
+interface TargetHost {
   readonly member: Member
   readonly site: Site
 }
@@ -37,12 +37,12 @@ interface Workplace {
  * Shows the keys of a snapshot that would be written into the running cluster and, unless this is a plan,
  * writes them. Throws Failure.
  */
-export const restoreKeys = async (asked: Run): Promise<void> => {
-  const choose = await prepareSource(asked)
-  return withLocatedMembers(asked, async (run, sites, cleanupSites) => {
+export const restoreKeys = async (initialRun: Run): Promise<void> => {
+  const choose = await prepareSource(initialRun)
+  return withLocatedMembers(initialRun, async (run, sites, cleanupSites) => {
     const { desired } = run.inputs
     const members = desired.members.filter(({ name }) => sites.some(({ member }) => member === name))
-    const observed = await observeHosts(runFor(run, { ...desired, members }), sites)
+    const observed = await observeHosts(withDesired(run, { ...desired, members }), sites)
     const refusal = refusalOfWrites(desired, observed)
     if (refusal) await showPlan(run, observed, refusal)
     const source = await choose(sites, {
@@ -50,10 +50,10 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
       clusterId: observed.cluster?.clusterId ?? '',
       machines: observed.hosts.map(({ machine }) => machine),
     })
-    const observe = { run, sites, cleanupSites, observed }
-    const place = chooseHostForKeyRestore(observe, source.snapshot)
-    await withOpenSnapshot(observe, place, source, (scratch) =>
-      planAndWriteKeys(observe, place, source.snapshot, scratch),
+    const observation = { run, sites, cleanupSites, observed }
+    const target = chooseHostForKeyRestore(observation, source.snapshot)
+    await withOpenSnapshot(observation, target, source, (scratch) =>
+      planAndWriteKeys(observation, target, source.snapshot, scratch),
     ).catch((error: unknown) => {
       throw run.progress.plan === undefined ? withState(error, NOTHING_CHANGED) : error
     })
@@ -62,42 +62,42 @@ export const restoreKeys = async (asked: Run): Promise<void> => {
 
 /**
  * Chooses the member that gets the writes of `restore-keys`, and whose host opens the snapshot. Prefers a
- * host that can query the cluster, and among those the one with the snapshot. Ignores who leads, so that an
- * election does not change the plan's digest.
+ * host that can query the cluster, and among those the one with the snapshot. Ignores which member leads, so
+ * that an election does not change the plan's digest.
  */
 const chooseHostForKeyRestore = (
   { run, sites, observed }: Observation,
   snapshot: ChosenSnapshot,
-): Workplace => {
-  const places = writableMembers(run.inputs.desired, observed).map((member) => ({
+): TargetHost => {
+  const candidates = writableMembers(run.inputs.desired, observed).map((member) => ({
     member,
     site: sites.find((site) => site.member === member.name)!,
   }))
-  const equipped = places.filter(({ site }) => canQuery(site))
-  return equipped.find(({ member }) => member.name === snapshot.member) ?? equipped[0] ?? places[0]!
+  const usable = candidates.filter(({ site }) => canQuery(site))
+  return usable.find(({ member }) => member.name === snapshot.member) ?? usable[0] ?? candidates[0]!
 }
 
 /**
  * Runs `work` with a temporary etcd that has the snapshot's data on the chosen host. First copies the file to
- * a temporary directory there if it is elsewhere, or is data that was set aside.
+ * a temporary directory there if it is on another host, or is old data.
  */
 const withOpenSnapshot = (
   { run, observed }: Observation,
-  { site }: Workplace,
+  { site }: TargetHost,
   source: SnapshotSource,
   work: (scratch: ScratchMember) => Promise<void>,
 ): Promise<void> => {
   const { snapshot } = source
-  const programs = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot)
+  const binaries = chooseBinariesForSnapshot(run.inputs.desired, observed, site.member, snapshot)
   const open = (path: string): Promise<void> => {
     run.ci.info(`${site.member}: opening the snapshot in a temporary etcd`)
-    return withScratchMember(run, site, { path, programs, skipHash: !snapshot.hasHash }, work)
+    return withScratchMember(run, site, { path, binaries, skipHash: !snapshot.hasHash }, work)
   }
   // The user of etcd controls the path to old data, so that is copied first.
   if (snapshot.member === site.member && !snapshot.isOldData) return open(snapshot.path)
   return withScratchFolder(site, async (folder) => {
     const path = `${folder}/snapshot.db`
-    await run.part('Send the snapshot', () => source.deliver([{ session: site, path }]))
+    await run.group('Send the snapshot', () => source.deliver([{ session: site, path }]))
     return open(path)
   })
 }
@@ -107,23 +107,23 @@ const withOpenSnapshot = (
  * input is ambiguous and the snapshot's keys do not decide it, compares nothing and returns questions for the
  * user.
  */
-const compareRequestedKeys = async (stores: KeyStores, asked: RestoreRequest) => {
-  const { keys, unclear = [] } = asked
+const compareRequestedKeys = async (stores: KeyStores, request: RestoreRequest) => {
+  const { keys, unclear = [] } = request
   const candidates = candidatePrefixes(unclear)
   const totals = await countKeysIn(stores.snapshot, candidates.map(prefixRange))
   const withKeys = new Set(candidates.filter((_, at) => totals[at]! > 0))
   const { prefixes, questions } = resolvePrefixes(keys, unclear, (prefix) => withKeys.has(prefix))
-  const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), asked)
+  const surveys = questions.length > 0 ? [] : await surveyPrefixes(stores, widestPrefixes(prefixes), request)
   return { questions, surveys }
 }
 
 /**
- * Compares the keys of an open snapshot with the cluster's, shows the plan and, unless only that was asked
- * for, writes them. Ends with the final checks if every member serves. Throws Failure.
+ * Compares the keys of an open snapshot with the cluster's, shows the plan and, unless the run only plans,
+ * writes them. Ends with the final checks if every member serves. Throws Failure.
  */
 const planAndWriteKeys = async (
   { run, ...hosts }: Observation,
-  { member, site }: Workplace,
+  { member, site }: TargetHost,
   snapshot: ChosenSnapshot,
   { contents, keys }: ScratchMember,
 ): Promise<void> => {
@@ -131,7 +131,7 @@ const planAndWriteKeys = async (
   const { observed } = hosts
   run.ci.info(`${snapshot.name}: ${describeSnapshotContents(contents)}`)
   const stores = { snapshot: keys, cluster: clusterKeys(site, { endpoint: member.clientUrl }) }
-  const { questions, surveys } = await run.part('Compare the keys', () =>
+  const { questions, surveys } = await run.group('Compare the keys', () =>
     compareRequestedKeys(stores, desired.restore!),
   )
   const differences = surveys.map(({ prefix, added, missing, different }) => ({
@@ -153,6 +153,6 @@ const planAndWriteKeys = async (
     undone: [],
     untouched: NOTHING_CHANGED,
   })
-  await carryOut('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
+  await applyStages('restore-keys', plan.stages, { ...context, verify, stores, surveys, onWritten })
   if (doAllMembersServe(desired, observed)) await close()
 }

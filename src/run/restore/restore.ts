@@ -1,11 +1,11 @@
 /**
- * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a scratch member, make
- * the plan, and carry it out.
+ * `restore` and `plan-restore`: observe the hosts, choose the snapshot, verify it in a temporary etcd, make
+ * the plan, and apply it.
  */
 import { randomBytes } from 'node:crypto'
-import { carryOut, removeAbandonedFiles } from '../../apply/carry-out.js'
+import { applyStages, removeAbandonedFiles } from '../../apply/apply-stages.js'
 import { withState } from '../../apply/context.js'
-import { type RestoreWork, withAllScopes } from '../../apply/restore-work.js'
+import { type RestoreState, withAllScopes } from '../../apply/restore-state.js'
 import { undoRestore } from '../../apply/stages/restore.js'
 import { peerAddressOf } from '../../cluster/addresses.js'
 import { firstDestroyedMember } from '../../cluster/data/history.js'
@@ -57,20 +57,20 @@ import { refusedDigestFailure } from '../../plan/steps/refused-digest.js'
 import type { HostSession } from '../../ssh/port.js'
 import { issueClientCertificates } from '../certificates/client-files.js'
 import { createApplyContext } from '../context/context.js'
-import { signAhead } from '../context/materials.js'
+import { signCertificatesInAdvance } from '../context/materials.js'
 import { publishPlan } from '../deploy/decide.js'
 import { approvedPlan } from '../deploy/expected-plan.js'
 import { finalChecks } from '../deploy/final-checks.js'
 import { type Observation, withCluster } from '../observation.js'
-import { type Run, runFor } from '../run.js'
+import { type Run, withDesired } from '../run.js'
 import { type ChooseSource, prepareSource, type SourceContext } from './source.js'
 import { type RestoreObservation, makeRestoreSource, testSnapshotBeforeRestore } from './test-snapshot.js'
 
-/** Makes `hosts` a cluster with the data of a snapshot, or only shows the plan. Throws Failure. */
-export const restore = async (asked: Run): Promise<void> => {
-  const choose = await prepareSource(asked)
-  await withCluster(asked, async (observe) => {
-    const situation = await readRestoreSituation(await observe(), settingsDigest(asked.inputs.desired))
+/** Restores a snapshot as a new cluster on `hosts`, or only shows the plan. Throws Failure. */
+export const restore = async (initialRun: Run): Promise<void> => {
+  const choose = await prepareSource(initialRun)
+  await withCluster(initialRun, async (observe) => {
+    const situation = await readRestoreSituation(await observe(), settingsDigest(initialRun.inputs.desired))
     const earlier = committedRestore(situation) ?? repeatedRestore(situation)
     return earlier
       ? continueRestore(withRestoreTarget(situation, earlier), earlier)
@@ -79,24 +79,27 @@ export const restore = async (asked: Run): Promise<void> => {
 }
 
 /**
- * Adds to an observation the inputs of the restore, and what each host has of earlier restores and old data.
+ * Adds to an observation the inputs of the restore, and each host's records of earlier restores and old data.
  * If the members cannot be changed, prints a blocked plan and throws Failure.
  */
-const readRestoreSituation = async (observe: Observation, settings: string): Promise<RestoreObservation> => {
+const readRestoreSituation = async (
+  observation: Observation,
+  settings: string,
+): Promise<RestoreObservation> => {
   const {
     inputs: { desired },
     progress,
-  } = observe.run
+  } = observation.run
   const asked = desired.restore!
   // A file on the runner may have another path in the next run, or other content at the same path.
   const from = progress.restored?.snapshot.sha256 ?? JSON.stringify(asked.from)
-  const situation = { ...observe, desired, asked, from, settings, traces: [] }
-  const refusal = refusalByGuards(desired, observe.observed)
+  const situation = { ...observation, desired, asked, from, settings, traces: [] }
+  const refusal = refusalByGuards(desired, observation.observed)
   if (refusal) publishRestorePlan(situation, refusal)
   refuseRestoreOnFindings(situation, unchangeableFindings(situation))
   return {
     ...situation,
-    traces: await Promise.all(observe.sites.map((site) => readRestoreFactsOfHost(situation, site))),
+    traces: await Promise.all(observation.sites.map((site) => readRestoreFactsOfHost(situation, site))),
   }
 }
 
@@ -114,7 +117,7 @@ const readRestoreFactsOfHost = async (
         snapshotDir: desired.snapshot.dir,
       }),
     destroyed && pastRevision(site, destroyed),
-    // A restore is the remedy for a damaged database, so it must do without this.
+    // A restore is the fix for a damaged database, so it must work even if this read fails.
     hasMemberData ? readMemberRows(site).then(authenticationInDatabase, () => undefined) : undefined,
   ])
   return {
@@ -155,11 +158,11 @@ const refuseRestoreOnFindings = (situation: RestoreObservation, findings: readon
 
 /**
  * Prints the plan of a restore, and returns it with the digest to record on the hosts. Throws Failure if the
- * plan is blocked. Unless this is only a plan, also throws if `expect-plan` is set and is the digest of
- * neither this plan nor the restore in `continued` with the same settings.
+ * plan is blocked. Unless the run only plans, also throws if `expect-plan` is set and matches neither this
+ * plan nor the interrupted restore `continued` with the same settings.
  */
 const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, continued?: SharedRecord) =>
-  situation.run.part('Plan', () => {
+  situation.run.group('Plan', () => {
     const { run, observed, desired } = situation
     const { expectPlan } = desired
     const published = publishRestorePlan(situation, plan)
@@ -170,13 +173,13 @@ const publishAndCheckApproval = (situation: RestoreObservation, plan: Plan, cont
     return Promise.resolve({ ...published, digest: expectPlan || published.digest })
   })
 
-const keepRestoreForReport = ({ progress }: Run, record: SharedRecord): void => {
+const recordRestoreForReport = ({ progress }: Run, record: SharedRecord): void => {
   const { snapshot, revision } = record
   progress.restored = { ...progress.restored, snapshot, revision, lostRevisions: lostRevisions(record) }
 }
 
 /**
- * Plans the rest of a committed restore and, unless this is a plan, carries it out. If nothing is left of it,
+ * Plans the rest of a committed restore and, unless the run only plans, applies it. If nothing is left of it,
  * only checks the cluster's health.
  */
 const continueRestore = async (situation: RestoreObservation, record: RestoreRecord): Promise<void> => {
@@ -186,13 +189,13 @@ const continueRestore = async (situation: RestoreObservation, record: RestoreRec
     planResumedRestore(situation, record, run.startedAt),
     record,
   )
-  keepRestoreForReport(run, record)
-  if (desired.mode === 'do') await carryOutRestore(situation, plan, { record })
+  recordRestoreForReport(run, record)
+  if (desired.mode === 'do') await applyRestore(situation, plan, { record })
 }
 
 /**
- * Chooses and tests the snapshot, shows the plan and, unless only that was asked for, carries out the restore
- * from its start. It also takes over from one that was interrupted before its commit. Throws Failure.
+ * Chooses and tests the snapshot, shows the plan and, unless the run only plans, applies the restore from its
+ * start. It also takes over from a restore that was interrupted before its commit. Throws Failure.
  */
 const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Promise<void> => {
   const { run, sites } = seen
@@ -206,25 +209,25 @@ const beginRestore = async (seen: RestoreObservation, choose: ChooseSource): Pro
   refuseRestoreOnFindings(situation, preflightFindings(situation, source.snapshot, run.startedAt))
   const { members, mode } = situation.desired
   const receivers = sites.slice(0, mode === 'plan' ? 1 : members.length)
-  await withAllScopes<HostSession, string, void>(receivers, withScratchFolder, async (folders) => {
-    const copies = receivers.map((session, index) => ({ session, path: `${folders[index]}/snapshot.db` }))
-    const proven = await run.part('Test the snapshot in a temporary etcd', () =>
+  await withAllScopes<HostSession, string, void>(receivers, withScratchFolder, async (dirs) => {
+    const copies = receivers.map((session, index) => ({ session, path: `${dirs[index]}/snapshot.db` }))
+    const verified = await run.group('Test the snapshot in a temporary etcd', () =>
       testSnapshotBeforeRestore(situation, source, copies[0]!).catch((error: unknown) => {
         throw withState(error, unchangedStateOfRestore(situation))
       }),
     )
-    const record = newRestoreRecord(situation, proven, token)
-    keepRestoreForReport(run, record)
+    const record = newRestoreRecord(situation, verified, token)
+    recordRestoreForReport(run, record)
     const continued = begun && isSameRestore(begun, record) ? begun : undefined
     const { plan, digest } = await publishAndCheckApproval(
       situation,
-      planRestore(situation, proven, run.startedAt),
+      planRestore(situation, verified, run.startedAt),
       continued,
     )
     if (mode === 'plan') return
-    await carryOutRestore(situation, plan, {
+    await applyRestore(situation, plan, {
       record: { ...record, digest, settings: situation.settings },
-      source: await makeRestoreSource(situation, { ...source, ...proven }, copies),
+      source: await makeRestoreSource(situation, { ...source, ...verified }, copies),
     })
   })
 }
@@ -241,7 +244,7 @@ const factsForSnapshotChoice = (situation: RestoreObservation): SourceContext =>
     ),
   )
   return {
-    placed: runFor(situation.run, situation.desired),
+    placed: withDesired(situation.run, situation.desired),
     clusterId: oldClusterId(situation),
     machines: hosts.map(({ machine }) => machine),
     destroyedId: firstDestroyedMember(hosts)?.clusterId,
@@ -256,57 +259,54 @@ const isSameRestore = (...records: readonly SharedRecord[]): boolean =>
     ),
   ).size === 1
 
-/**
- * The suffix of the directory for a host's old data contains no member ID if the host has no data to set
- * aside.
- */
+/** The suffix of a host's old data directory contains no member ID if the host had no data. */
 const suffixHasMemberId = (suffix: string): boolean => !suffix.startsWith('removed-unknown-')
 
 /**
- * Carries out the stages of a restore. A failure before the commit puts the old cluster back. Ends with the
+ * Applies the stages of a restore. A failure before the commit rolls back to the old cluster. Ends with the
  * final checks and any client certificates, unless there are stages but no `verify`. Throws Failure.
  */
-const carryOutRestore = async (
+const applyRestore = async (
   situation: RestoreObservation,
   plan: ReadyPlan,
-  given: Pick<RestoreWork, 'record' | 'source'>,
+  given: Pick<RestoreState, 'record' | 'source'>,
 ): Promise<void> => {
   const { desired, observed, sites } = situation
   const { clusterId: expectClusterId, token } = given.record
-  const run = runFor(situation.run, { ...desired, health: { ...desired.health, expectClusterId } })
-  const work: RestoreWork = {
+  const run = withDesired(situation.run, { ...desired, health: { ...desired.health, expectClusterId } })
+  const state: RestoreState = {
     ...given,
     hasBegun: uncommittedRestore(situation) !== undefined,
     formerState: (name) => stateBeforeRestore(situation, name, { token, now: run.startedAt }),
   }
-  const end = finalChecks(run, { plan, observed, sites })
-  const usual = createApplyContext(run, plan, {
+  const checks = finalChecks(run, { plan, observed, sites })
+  const base = createApplyContext(run, plan, {
     ...situation,
     undone: [],
     untouched: unchangedStateOfRestore(situation),
   })
   // The restored members have the addresses in `hosts`, whatever the old ones had.
   const context = {
-    ...usual,
-    verify: end.verify,
-    restore: work,
-    hosts: usual.hosts.map((host) => ({ ...host, currentMember: host.member })),
+    ...base,
+    verify: checks.verify,
+    restore: state,
+    hosts: base.hosts.map((host) => ({ ...host, currentMember: host.member })),
   }
-  await signAhead(run, plan.stages, context)
+  await signCertificatesInAdvance(run, plan.stages, context)
   const reversible = plan.stages.filter(({ kind }) => given.source && REVERSIBLE_STAGES.includes(kind))
-  await carryOut('restore', reversible, context).catch(async (error: unknown) => {
+  await applyStages('restore', reversible, context).catch(async (error: unknown) => {
     throw await undoRestore(context, error)
   })
-  keepRestoreForReport(run, work.record)
-  const suffix = observed.hosts.map(({ member }) => work.formerState(member).suffix).find(suffixHasMemberId)
+  recordRestoreForReport(run, state.record)
+  const suffix = observed.hosts.map(({ member }) => state.formerState(member).suffix).find(suffixHasMemberId)
   if (suffix) run.progress.wayBack = { name: `member.${suffix}`, confirm: expectClusterId }
-  await carryOut('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
+  await applyStages('restore', plan.stages.slice(reversible.length), context).catch((error: unknown) => {
     throw withStateAfterCommit(error, run)
   })
   // An interrupted restore leaves its copy of the snapshot behind.
   await removeAbandonedFiles(context)
   if (plan.stages.length > 0 && membersIn(plan.stages, 'verify').length === 0) return
-  await end.close()
+  await checks.close()
   await issueClientCertificates(run, sites)
 }
 

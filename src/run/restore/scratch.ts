@@ -1,3 +1,5 @@
+// Opens a snapshot in a scratch member: a temporary etcd on a host, outside the cluster.
+
 import type { ClientTools } from '../../cluster/paths.js'
 import { timeForBytes } from '../../cluster/sizes.js'
 import { Failure } from '../../failure.js'
@@ -19,8 +21,8 @@ export type { ScratchMember }
 export interface SnapshotToOpen extends Pick<ScratchRequest, 'bump' | 'skipHash'> {
   /** An unencrypted snapshot on the host, in a directory that only root can change. */
   readonly path: string
-  /** The member's own binaries, those in a directory, or a release that is sent for a `uname -m`. */
-  readonly programs:
+  /** The binaries to use: the member's own, those in a directory, or a release to upload for a `uname -m`. */
+  readonly binaries:
     | 'installed'
     | { readonly folder: string }
     | { readonly machine: string; readonly version: string }
@@ -36,7 +38,7 @@ const MIN_UPLOAD_RATE = 50_000
 export const withScratchMember = async <T>(
   run: Run,
   site: Site,
-  { programs, ...snapshot }: SnapshotToOpen,
+  { binaries, ...snapshot }: SnapshotToOpen,
   work: (member: ScratchMember & Pick<ScratchEtcd, 'tryLogin'>) => Promise<T>,
 ): Promise<T> => {
   const materials = makeMaterials(run)
@@ -46,16 +48,16 @@ export const withScratchMember = async <T>(
       work({ ...(await examineSnapshotEtcd(site, etcd)), tryLogin: etcd.tryLogin }),
     )
   const { binDir } = site.layout
-  if (programs === 'installed') return open(installedToolkit(site))
-  if ('folder' in programs) return open(toolkitIn(programs.folder))
-  const { machine, version } = programs
+  if (binaries === 'installed') return open(installedClientTools(site))
+  if ('folder' in binaries) return open(toolkitIn(binaries.folder))
+  const { machine, version } = binaries
   const { path: archive, ...facts } = await materials.archiveFor(machine, version)
   const release = { ...facts, archive, binDir, version, timeoutMs: timeForBytes(facts.size, MIN_UPLOAD_RATE) }
   return withScratchRelease(site, release, (folder) => open(toolkitIn(folder)))
 }
 
 /** Returns the binaries of a host's member. Throws Failure if they were searched for and not found. */
-const installedToolkit = (site: Site): ClientTools => {
+const installedClientTools = (site: Site): ClientTools => {
   const toolkit = site.discovery?.toolkit ?? toolkitIn(site.layout.binDir)
   if (typeof toolkit !== 'string' && toolkit.programs.etcd !== '') return toolkit
   throw new Failure({

@@ -11,7 +11,7 @@ import type { HostSession } from '../../ssh/port.js'
 import { findOldData } from '../locate/old-data.js'
 import type { Run } from '../run.js'
 
-/** A file that was read to its end. */
+/** A snapshot file on a host, with the facts from reading all of it. */
 export interface FileOnHost {
   readonly holder: HostSession
   readonly facts: SnapshotFileFacts
@@ -19,7 +19,7 @@ export interface FileOnHost {
     Partial<Pick<ChosenSnapshot, 'clusterId' | 'revision' | 'time'>>
 }
 
-/** Returns the session of the host that `MEMBER:/path` names, by its member or address. Throws Failure. */
+/** Returns the session of the host in `MEMBER:/path`, which is a member's name or address. Throws Failure. */
 export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], given: string): HostSession => {
   const name =
     stayingAndLeavingMembers(inputs.desired).find(({ address }) => address === given)?.name ?? given
@@ -33,16 +33,16 @@ export const namedHost = ({ inputs }: Run, sessions: readonly HostSession[], giv
 }
 
 /**
- * Finds data that was set aside by its name or path, and reads its database as a snapshot. Logs the copies on
- * other hosts that it passes over. Throws Failure.
+ * Finds old data by its name or path, and reads its database as a snapshot. Logs the copies on other hosts
+ * that it does not choose. Throws Failure.
  */
 export const findInOldData = async (
   run: Run,
   sessions: readonly HostSession[],
   wanted: Parameters<typeof chooseOldData>[1],
 ): Promise<FileOnHost> => {
-  const beside = wanted.folder.startsWith('/') ? [formerPath(wanted.folder)] : []
-  const { chosen, others } = chooseOldData((await findOldData(run, sessions, beside)).found, wanted)
+  const dataDirs = wanted.folder.startsWith('/') ? [formerPath(wanted.folder)] : []
+  const { chosen, others } = chooseOldData((await findOldData(run, sessions, dataDirs)).found, wanted)
   const { name, member, clusterId, revision, time, size } = chosen
   for (const other of others)
     run.ci.info(`${other.member}:${other.path} has revision ${other.revision}, and got no further`)

@@ -41,7 +41,7 @@ export type { SnapshotSource }
 
 /** The facts from the hosts that decide which snapshot is meant. */
 export interface SourceContext {
-  /** The run with the names that the members have in the sessions, if those are not the inputs'. */
+  /** The run with the members' real names, if they differ from those in the inputs. */
   readonly placed?: Run
   /** The cluster that is on the hosts now; empty if there is none. */
   readonly clusterId: string
@@ -103,11 +103,11 @@ const requireSameByteOrder = (snapshot: ChosenSnapshot, { machines = [] }: Sourc
   if (why) throw unusableSnapshotFailure(snapshot.path, { why, next })
 }
 
-const sourceOnRunner = async (run: Run, asked: RestoreRequest, given: string): Promise<SnapshotSource> => {
+const sourceOnRunner = async (run: Run, request: RestoreRequest, given: string): Promise<SnapshotSource> => {
   const path = await findSnapshotFile(given)
   const file = { path, identities: run.inputs.secrets.snapshotIdentities, signal: run.signal }
   const { name, facts, read } = await openSnapshotFile(file)
-  const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, asked)
+  const snapshot = requireIntactSnapshot({ name, member: '', path, release: '', sha256: '' }, facts, request)
   return makeSnapshotSource(snapshot, read, run.live)
 }
 
@@ -121,7 +121,7 @@ const peerUrlsInSnapshot = ({ pages }: SnapshotFileFacts): readonly string[] =>
  */
 const sourceInSnapshotDir = async (
   run: Run,
-  asked: RestoreRequest,
+  request: RestoreRequest,
   sessions: readonly HostSession[],
   wanted: SnapshotSelector,
   { clusterId, destroyedId, own }: SourceContext,
@@ -134,40 +134,40 @@ const sourceInSnapshotDir = async (
   if (own && wanted.from.kind !== 'name') {
     if (![clusterId, destroyedId].includes(stored.clusterId))
       refuseSnapshotOfNeighbour(stored, peerUrlsInSnapshot(facts), own)
-    // The hosts remember a destroy also after another cluster has run there, and lost its data.
+    // The hosts keep their record of a destroy even after another cluster has run there and lost its data.
     for (const later of wanted.clusterId === ''
       ? newestSnapshotsOfLaterClusters(files, stored.clusterId)
       : [])
       refuseSnapshotOfSuccessor(later, peerUrlsInSnapshot(await inspectSnapshot(holderOf(later), later)), own)
   }
-  const snapshot = requireIntactSnapshot(stored, facts, asked)
+  const snapshot = requireIntactSnapshot(stored, facts, request)
   return makeSnapshotSource(snapshot, () => readStoredSnapshot(holder, snapshot), run.live, holder)
 }
 
 /**
- * Finds and verifies data that was set aside, or a snapshot file at a path on a host, and returns it as the
- * source of a restore. If `member` is given, only that member's host is inspected. Throws Failure.
+ * Finds and verifies old data, or a snapshot file at a path on a host, and returns it as the source of a
+ * restore. If `member` is given, only that member's host is inspected. Throws Failure.
  */
 const sourceAtHostPath = async (
   run: Run,
-  asked: RestoreRequest,
+  request: RestoreRequest,
   sessions: readonly HostSession[],
   { path, member }: { readonly path: string; readonly member?: string | undefined },
 ): Promise<SnapshotSource> => {
   const only = member === undefined ? undefined : namedHost(run, sessions, member)
-  const folder = parseOldDataDirectory(path)
-  const { holder, facts, found } = await (folder === ''
+  const oldDataDir = parseOldDataDirectory(path)
+  const { holder, facts, found } = await (oldDataDir === ''
     ? findByPath(run, only ? [only] : sessions, path)
-    : findInOldData(run, sessions, { folder, member: only?.member }))
+    : findInOldData(run, sessions, { folder: oldDataDir, member: only?.member }))
   // Old data never had a digest, and never left its disk. Its member would have started from this very file.
-  const allowUnhashed = asked.allowUnhashed || folder !== ''
+  const allowUnhashed = request.allowUnhashed || oldDataDir !== ''
   const snapshot = {
-    ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...asked, allowUnhashed }),
+    ...requireIntactSnapshot({ ...found, release: '', sha256: '' }, facts, { ...request, allowUnhashed }),
     ...found,
   }
-  const isPruned = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir
+  const mayBePruned = parentOf(snapshot.path) === run.inputs.desired.snapshot.dir
   const read = () => readStoredSnapshot(holder, snapshot)
-  return makeSnapshotSource(snapshot, read, run.live, isPruned ? holder : undefined)
+  return makeSnapshotSource(snapshot, read, run.live, mayBePruned ? holder : undefined)
 }
 
 /**
@@ -179,7 +179,7 @@ const openAndLogSnapshotSource = (
   state: string | StateFacts,
   open: () => Promise<SnapshotSource>,
 ): Promise<SnapshotSource> =>
-  run.part('Check the snapshot', async () => {
+  run.group('Check the snapshot', async () => {
     const source = await open().catch((error: unknown) => {
       throw withState(error, state)
     })
@@ -227,45 +227,46 @@ const warnOfUnreadHosts = (
  * file on the runner is verified at once, so call this before any connection. Throws Failure.
  */
 export const prepareSource = async (run: Run): Promise<ChooseSource> => {
-  const { restore: asked, health, snapshot: policy } = run.inputs.desired
-  if (asked === undefined) throw new Error('only a restore has a source')
-  const { from } = asked
-  // After a restore the hosts have another cluster, whereas the inputs still name the old one.
-  const clusterMeant = ({ clusterId }: SourceContext) => asked.confirm || health.expectClusterId || clusterId
+  const { restore: request, health, snapshot: policy } = run.inputs.desired
+  if (request === undefined) throw new Error('only a restore has a source')
+  const { from } = request
+  // After a restore the hosts have another cluster, whereas the inputs still have the old one's ID.
+  const selectedClusterId = ({ clusterId }: SourceContext) =>
+    request.confirm || health.expectClusterId || clusterId
   if (from.kind === 'file') {
     const state = 'no host was contacted and nothing was changed'
-    const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, asked, from.path))
+    const source = await openAndLogSnapshotSource(run, state, () => sourceOnRunner(run, request, from.path))
     return (_, context) => {
       requireSameByteOrder(source.snapshot, context)
-      warnAboutChosenSnapshot(run, asked, source.snapshot, clusterMeant(context))
+      warnAboutChosenSnapshot(run, request, source.snapshot, selectedClusterId(context))
       return Promise.resolve(source)
     }
   }
   return (sessions, context) =>
     openAndLogSnapshotSource(run, NOTHING_CHANGED, async () => {
       const { placed = run, pinned, destroyedId } = context
-      const clusterId = clusterMeant(context)
+      const clusterId = selectedClusterId(context)
       const open = (): Promise<SnapshotSource> => {
-        if (from.kind === 'path') return sourceAtHostPath(placed, asked, sessions, pinned ?? from)
+        if (from.kind === 'path') return sourceAtHostPath(placed, request, sessions, pinned ?? from)
         if (from.kind === 'name' && parseOldDataDirectory(from.name) !== '')
-          return sourceAtHostPath(placed, asked, sessions, pinned ?? { path: from.name })
+          return sourceAtHostPath(placed, request, sessions, pinned ?? { path: from.name })
         const wanted = pinned ? ({ kind: 'name', name: pinned.name } as const) : from
         return sourceInSnapshotDir(
           run,
-          asked,
+          request,
           sessions,
           { from: wanted, clusterId, destroyedId, dir: policy.dir },
           context,
         )
       }
-      if (!pinned) warnOfUnreadHosts(placed, asked, sessions)
+      if (!pinned) warnOfUnreadHosts(placed, request, sessions)
       const source = await open()
       if (pinned && pinned.sha256 !== source.snapshot.sha256) {
         const why = 'it has changed since an earlier run of this restore used it'
         throw unusableSnapshotFailure(source.snapshot.path, { why, next: ANOTHER_COPY })
       }
       requireSameByteOrder(source.snapshot, context)
-      warnAboutChosenSnapshot(run, asked, source.snapshot, pinned ? '' : clusterId)
+      warnAboutChosenSnapshot(run, request, source.snapshot, pinned ? '' : clusterId)
       return source
     })
 }

@@ -1,5 +1,5 @@
-/** Tests the snapshot of a restore in a scratch member, and gives the stages what they need of it. */
-import type { RestoreSource } from '../../apply/restore-work.js'
+/** Tests the snapshot of a restore in a temporary etcd, and builds the `RestoreSource` for the stages. */
+import type { RestoreSource } from '../../apply/restore-state.js'
 import { revisionBump } from '../../cluster/data/restore-record.js'
 import type { Desired } from '../../cluster/desired.js'
 import { type ClientCounter, clientCounter } from '../../cluster/keys/clients.js'
@@ -30,7 +30,7 @@ export type RestoreObservation = Observation &
   }
 
 /** A temporary copy of the snapshot on a host. */
-interface Copy {
+interface SnapshotCopy {
   readonly session: Site
   readonly path: string
 }
@@ -43,12 +43,12 @@ interface Copy {
 export const testSnapshotBeforeRestore = async (
   situation: RestoreObservation,
   { snapshot, deliver }: SnapshotSource,
-  copy: Copy,
+  copy: SnapshotCopy,
 ): Promise<VerifiedSnapshot> => {
   const { run, desired } = situation
   await deliver([copy])
   const first = planRestoredHosts(situation, run.startedAt)[0]!
-  const programs = needsRelease(first)
+  const binaries = needsRelease(first)
     ? { machine: first.host.machine, version: desired.release.version }
     : 'installed'
   // etcdutl opens some files whose revision it cannot raise.
@@ -56,7 +56,7 @@ export const testSnapshotBeforeRestore = async (
   return withScratchMember(
     run,
     copy.session,
-    { path: copy.path, programs, bump, skipHash: !snapshot.hasHash },
+    { path: copy.path, binaries, bump, skipHash: !snapshot.hasHash },
     async (scratch) => {
       const { contents } = scratch
       const probes = oldMembersNotInHosts(situation, contents.members).map(async (row) => ({
@@ -85,14 +85,14 @@ const readClientsAndKeyLoss = async (
   scratch: ScratchMember,
 ): Promise<Pick<VerifiedSnapshot, 'clients' | 'loss' | 'goneKeys'>> => {
   const counter = clientCounter()
-  const [fault, compared] = await Promise.all([
+  const [countError, compared] = await Promise.all([
     countSnapshotClients(scratch, situation.desired.release.version, counter).then(
       () => ({}),
       (error: unknown) => ({ unread: errorClause(error) }),
     ),
     compareKeys(situation, scratch, counter),
   ])
-  return { ...compared, clients: { ...counter.result(), ...fault } }
+  return { ...compared, clients: { ...counter.result(), ...countError } }
 }
 
 /**
@@ -127,7 +127,7 @@ const compareKeys = async (
 export const makeRestoreSource = async (
   situation: RestoreObservation,
   { snapshot, contents, deliver, protect }: SnapshotSource & VerifiedSnapshot,
-  copies: readonly Copy[],
+  copies: readonly SnapshotCopy[],
 ): Promise<RestoreSource> => {
   const { run, desired } = situation
   const { session, path } = copies[0]!
@@ -144,7 +144,7 @@ export const makeRestoreSource = async (
       withScratchMember(
         run,
         session,
-        { path, bump, programs: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
+        { path, bump, binaries: session.discovery ? 'installed' : { folder }, skipHash: !snapshot.hasHash },
         (scratch) => Promise.resolve(scratch.contents),
       ),
   }

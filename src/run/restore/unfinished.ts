@@ -1,4 +1,4 @@
-/** Tells operations that make no plan about an unfinished restore. */
+/** Reports an unfinished restore in operations that make no plan. */
 import {
   CANCEL_OR_FINISH_RESTORE,
   FINISH_COMMITTED_RESTORE,

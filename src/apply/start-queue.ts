@@ -1,4 +1,4 @@
-/** Keeps members that check for corruption at their start from waiting for each other. */
+/** Starts members in sequence if they would otherwise block each other's initial corruption check. */
 import { requestTimeoutMs } from '../etcd/api/etcdctl.js'
 import { runsInitialCorruptCheck } from '../etcd/settings/initial-check.js'
 import { awaitInitialCheck } from '../host/service.js'
@@ -9,10 +9,10 @@ import type { ApplyContext } from './context.js'
 type Cluster = Pick<ApplyContext, 'desired' | 'observed'>
 
 /** Runs `start`, which starts the member of a site, when it is that member's turn. */
-export type InTurn = <T>(site: Site, start: () => Promise<T>) => Promise<T>
+export type StartQueue = <T>(site: Site, start: () => Promise<T>) => Promise<T>
 
 /**
- * Returns a function that starts members which run etcd's initial corruption check one after another. Each
+ * Returns a function that starts members one after another if they run etcd's initial corruption check. Each
  * waits until the previous one is past its check, for at most `health-timeout`, so that every peer either
  * answers or refuses the connection. Without that check, or after a cancel, all start at once.
  */
@@ -20,7 +20,7 @@ export const newStartQueue = ({
   desired,
   observed,
   signal,
-}: Cluster & Pick<ApplyContext, 'signal'>): InTurn => {
+}: Cluster & Pick<ApplyContext, 'signal'>): StartQueue => {
   const { timeoutMs } = desired.health
   let afterPrevious = (): Promise<unknown> => Promise.resolve()
   return (site, start) => {

@@ -1,3 +1,5 @@
+// Builds the error of a rollout that stops early: what failed, the state of every member, and the next step.
+
 import { describeUnfinishedTurn } from '../cluster/roll/turn.js'
 import {
   andThen,
@@ -14,11 +16,11 @@ import {
   stepIn,
 } from '../failure.js'
 import { describeAbort } from '../time/abort.js'
-import type { RollTask, RollResult } from './port.js'
-import { remainingMembers, type EngineState } from './work.js'
+import type { RolloutTask, RolloutResult } from './driver.js'
+import { remainingMembers, type EngineState } from './state.js'
 
 /** The phrases that messages use for one kind of change. */
-export interface RollWords {
+export interface RolloutWording {
   /** Completes "after etcd-1 was ...". */
   readonly done: string
   /** Precedes the list of finished members. */
@@ -30,24 +32,24 @@ export interface RollWords {
   /** The message when an unhealthy member blocks the change. */
   readonly blocked: string
   /** Completes "before its ...". */
-  readonly act: string
+  readonly noun: string
   /** Completes "accepts no writes while one ...". */
   readonly during: string
 }
 
-const ROLL_WORDS: RollWords = {
+const UPDATE_WORDING: RolloutWording = {
   done: 'updated',
   finished: 'updated and confirmed',
   none: 'no member was updated',
   began: 'the rolling restart began',
   cannot: 'the rolling restart cannot begin',
   blocked: 'no member may be restarted while another one is unhealthy',
-  act: 'restart',
+  noun: 'restart',
   during: 'restarts',
 }
 
-const RENEWAL_WORDS: RollWords = {
-  ...ROLL_WORDS,
+const RENEWAL_WORDING: RolloutWording = {
+  ...UPDATE_WORDING,
   done: 'renewed',
   finished: 'renewed and confirmed',
   none: 'no certificate was replaced',
@@ -56,100 +58,99 @@ const RENEWAL_WORDS: RollWords = {
   blocked: 'no certificate may be replaced while another member is unhealthy',
 }
 
-const RESTART_WORDS: RollWords = {
-  ...ROLL_WORDS,
+const RESTART_WORDING: RolloutWording = {
+  ...UPDATE_WORDING,
   done: 'restarted',
   finished: 'done and healthy',
   none: 'this run has finished no member',
 }
 
-const REBOOT_WORDS: RollWords = {
-  ...RESTART_WORDS,
+const REBOOT_WORDING: RolloutWording = {
+  ...RESTART_WORDING,
   done: 'rebooted',
   began: 'the first host was rebooted',
   cannot: 'no host can be rebooted',
   blocked: 'no host may be rebooted while a member is unhealthy',
-  act: 'reboot',
+  noun: 'reboot',
   during: 'reboots',
 }
 
-const DEFRAGMENT_WORDS: RollWords = {
+const DEFRAGMENT_WORDING: RolloutWording = {
   done: 'defragmented',
   finished: 'defragmented and healthy',
   none: 'no member was defragmented',
   began: 'the first member was defragmented',
   cannot: 'no member can be defragmented',
   blocked: 'no member may be defragmented while another one is unhealthy',
-  act: 'defragmentation',
+  noun: 'defragmentation',
   during: 'is defragmented',
 }
 
-const JOIN_WORDS: RollWords = {
+const JOIN_WORDING: RolloutWording = {
   done: 'added',
   finished: 'added as voters',
   none: 'no member was added',
   began: 'a member was added',
   cannot: 'no member can be added',
   blocked: 'no member may be added while another one is unhealthy',
-  act: 'addition',
+  noun: 'addition',
   during: 'is added',
 }
 
-const REMOVE_WORDS: RollWords = {
+const REMOVE_WORDING: RolloutWording = {
   done: 'removed',
   finished: 'removed',
   none: 'no member was removed',
   began: 'a member was removed',
   cannot: 'no member can be removed',
   blocked: 'no member may be removed while one that stays is unhealthy',
-  act: 'removal',
+  noun: 'removal',
   during: 'is removed',
 }
 
-const MOVE_WORDS: RollWords = {
+const MOVE_WORDING: RolloutWording = {
   done: 'moved',
   finished: 'moved',
   none: 'no member was moved',
   began: 'a member was moved',
   cannot: 'no member can be moved',
   blocked: 'no member may be moved while another one is unhealthy',
-  act: 'move',
+  noun: 'move',
   during: 'is moved',
 }
 
-const WORDS = {
-  roll: ROLL_WORDS,
-  renew: RENEWAL_WORDS,
-  restart: RESTART_WORDS,
-  reboot: REBOOT_WORDS,
-  defragment: DEFRAGMENT_WORDS,
-  join: JOIN_WORDS,
-  remove: REMOVE_WORDS,
-  move: MOVE_WORDS,
+const WORDING = {
+  roll: UPDATE_WORDING,
+  renew: RENEWAL_WORDING,
+  restart: RESTART_WORDING,
+  reboot: REBOOT_WORDING,
+  defragment: DEFRAGMENT_WORDING,
+  join: JOIN_WORDING,
+  remove: REMOVE_WORDING,
+  move: MOVE_WORDING,
 } as const
 
-export const wordsForTask = ({ act = 'roll' }: Pick<RollTask, 'act'>): RollWords => WORDS[act]
+export const wordingFor = ({ act = 'roll' }: Pick<RolloutTask, 'act'>): RolloutWording => WORDING[act]
 
-/** The failure of a roll that stopped early, with its progress. */
-export class RollFailure extends Failure {
-  readonly result: RollResult
+/** The failure of a rollout that stopped early, with its progress. */
+export class RolloutFailure extends Failure {
+  readonly result: RolloutResult
   /** True if a cancel was the only reason to stop. */
   readonly cancelled: boolean
 
-  constructor(facts: FailureFacts, result: RollResult, cancelled: boolean) {
+  constructor(facts: FailureFacts, result: RolloutResult, cancelled: boolean) {
     super({ ...facts, isDiagnosed: true })
-    this.name = 'RollFailure'
+    this.name = 'RolloutFailure'
     this.result = result
     this.cancelled = cancelled
   }
 
-  override withFacts(more: Partial<FailureFacts>): RollFailure {
-    return new RollFailure(replaceFacts(this.facts, more), this.result, this.cancelled)
+  override withFacts(more: Partial<FailureFacts>): RolloutFailure {
+    return new RolloutFailure(replaceFacts(this.facts, more), this.result, this.cancelled)
   }
 }
 
-/** The facts about why a roll stops. */
-export interface Stop extends Omit<NextStep, 'next'> {
+export interface StopReason extends Omit<NextStep, 'next'> {
   readonly what: string
   /** The member that the message names and whose journal is shown. */
   readonly member?: string | undefined
@@ -164,7 +165,7 @@ export interface Stop extends Omit<NextStep, 'next'> {
   readonly unsettled?: string
   /** True if the member's journal is in the log already. */
   readonly shown?: boolean
-  /** True if `member` was reverted. */
+  /** True if `member` was rolled back. */
   readonly reverted?: boolean
   readonly next?: string | undefined
   readonly kinds?: readonly string[]
@@ -174,29 +175,29 @@ export interface Stop extends Omit<NextStep, 'next'> {
 
 const FIX_AND_RESUME: NextStep = { next: `fix this problem and ${RUN_AGAIN}`, nextRun: {}, fixFirst: '' }
 
-/** Builds the failure to throw, which also lists the members that are done, reverted and not touched. */
-export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
+/** Builds the failure to throw, which also lists the members that are done, rolled back and not touched. */
+export const rolloutFailure = (engine: EngineState, stop: StopReason): RolloutFailure => {
   const { what, member, why, state, inHand = false, reverted = false, cancelled = false, cause } = stop
-  const words = wordsForTask(work.task)
-  const touched = [...work.revertedLeftovers, stop.unsettled, ...(inHand ? [member] : [])]
-  const left = work.task.members.filter(
-    ({ name }) => remainingMembers(work).includes(name) && !touched.includes(name),
+  const wording = wordingFor(engine.task)
+  const touched = [...engine.rolledBackUnconfirmed, stop.unsettled, ...(inHand ? [member] : [])]
+  const remaining = engine.task.members.filter(
+    ({ name }) => remainingMembers(engine).includes(name) && !touched.includes(name),
   )
   const names = (unconfirmed: boolean): readonly string[] =>
-    left.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name)
-  // An unconfirmed member does not count as untouched: its host may have reverted it by now.
+    remaining.filter((member) => (member.unconfirmed ?? false) === unconfirmed).map(({ name }) => name)
+  // An unconfirmed member does not count as untouched: its host may have rolled back it by now.
   const [unsettled, untouched] = [names(true), names(false)]
   const states = [
     state,
-    work.rolled.length > 0 ? `${words.finished}: ${work.rolled.join(', ')}` : words.none,
-    work.revertedLeftovers.length > 0
-      ? `rolled back because an earlier run left it unconfirmed: ${work.revertedLeftovers.join(', ')}`
+    engine.changed.length > 0 ? `${wording.finished}: ${engine.changed.join(', ')}` : wording.none,
+    engine.rolledBackUnconfirmed.length > 0
+      ? `rolled back because an earlier run left it unconfirmed: ${engine.rolledBackUnconfirmed.join(', ')}`
       : undefined,
     unsettled.length > 0 ? `still unconfirmed from an earlier run: ${unsettled.join(', ')}` : undefined,
     untouched.length > 0 ? `not touched: ${untouched.join(', ')}` : undefined,
-    ...[...work.driver.turns.unfinished.values()].map(describeUnfinishedTurn),
+    ...[...engine.driver.turns.unfinished.values()].map(describeUnfinishedTurn),
   ].filter((clause) => clause !== undefined)
-  return new RollFailure(
+  return new RolloutFailure(
     {
       what,
       where: member,
@@ -205,25 +206,25 @@ export const rollFailure = (work: EngineState, stop: Stop): RollFailure => {
       cause,
       kinds: stop.kinds,
       member: stop.blames ?? (stop.shown ? undefined : member),
-      ...nextStepAfter(work, stop),
+      ...nextStepAfter(engine, stop),
     },
-    { rolled: [...work.rolled], reverted: reverted ? member : undefined, untouched },
+    { rolled: [...engine.changed], reverted: reverted ? member : undefined, untouched },
     cancelled,
   )
 }
 
-const nextStepAfter = ({ slowMember, startingMember }: EngineState, stop: Stop): NextStep => {
+const nextStepAfter = ({ slowMember, startingMember }: EngineState, stop: StopReason): NextStep => {
   if (stop.cancelled) return stepIn(stop) ?? RESUME
   const step = stepIn(stop) ?? FIX_AND_RESUME
   if (startingMember !== undefined) {
-    const longer = waitLonger(`${startingMember} was still starting and had not exited`)
+    const longer = waitLongerAdvice(`${startingMember} was still starting and had not exited`)
     return { ...longer, next: `${longer.next}; otherwise ${step.next}` }
   }
   return slowMember === undefined ? step : joinSteps([diagnoseSlowMember(slowMember), step])
 }
 
-/** Has no command, because only the user can tell how long the member needs. */
-export const waitLonger = (situation: string): NextStep => ({
+/** Suggests no command, because only the user knows how long the member needs. */
+export const waitLongerAdvice = (situation: string): NextStep => ({
   next: `${situation}: if it only needs more time, as with a large database, run again with a larger health-timeout, which does not change the plan digest`,
   nextRun: null,
 })
@@ -233,8 +234,8 @@ const diagnoseSlowMember = (member: string): NextStep => ({
   nextRun: runOf('diagnose'),
 })
 
-export const cancelledBefore = (work: EngineState, what: string): RollFailure =>
-  rollFailure(work, { what: `${describeAbort(work.signal)} before ${what}`, cancelled: true })
+export const cancelledBefore = (engine: EngineState, what: string): RolloutFailure =>
+  rolloutFailure(engine, { what: `${describeAbort(engine.signal)} before ${what}`, cancelled: true })
 
 /**
  * Returns the advice ending in "run again: the next run continues from here", without saying "run again"
@@ -247,12 +248,12 @@ export const thenRunAgain = ({ next, nextRun = {}, fixFirst = next }: NextStep):
 })
 
 /**
- * Extracts reason, state and advice from the error of a step, as fields for `rollFailure`. Unless it is a
+ * Extracts reason, state and advice from the error of a step, as fields for `rolloutFailure`. Unless it is a
  * Failure with both reason and advice, its whole message becomes the reason.
  */
 export const causeFacts = (
   cause: unknown,
-): Pick<Stop, 'state' | keyof NextStep> & { readonly why: string } => {
+): Pick<StopReason, 'state' | keyof NextStep> & { readonly why: string } => {
   const { why, state } = cause instanceof Failure ? cause.facts : {}
   const step = cause instanceof Failure ? stepIn(cause.facts) : undefined
   if (why === undefined || step === undefined) return { why: errorSentence(cause) }

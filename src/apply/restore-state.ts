@@ -5,11 +5,11 @@ import type { SharedRecord } from '../plan/restore/restore.js'
 import type { VerifyingContext } from './context.js'
 
 export interface RestoreContext extends VerifyingContext {
-  readonly restore: RestoreWork
+  readonly restore: RestoreState
 }
 
 /** The state that the stages of a restore share. */
-export interface RestoreWork {
+export interface RestoreState {
   /** Replaced once the revision of the stopped data is known. */
   record: SharedRecord
   /** Set once members may have been stopped, by this run or by an interrupted one. */
@@ -21,7 +21,7 @@ export interface RestoreWork {
   readonly formerState: (member: string) => Pick<RestoreRecord, 'suffix' | 'wasRunning'>
   /** Absent if the restore is committed already. */
   readonly source?: RestoreSource
-  /** The facts of a scratch member with the same bump as the new data; absent until that is built. */
+  /** The snapshot's contents after the new data's revision bump; absent until that data is built. */
   reference?: SnapshotContents
 }
 
@@ -34,9 +34,9 @@ export interface RestoreSource {
   readonly protect: () => Promise<void>
   /** Copies the snapshot to the host of each member, and returns the paths in their order. */
   readonly deliver: () => Promise<readonly string[]>
-  /** Reads the snapshot with a bump in a scratch member. `binDir` contains our binaries on the first host. */
+  /** Opens the snapshot in a temporary etcd, with its revision bumped. `binDir` is on the first host. */
   readonly examine: (bump: string, binDir: string) => Promise<SnapshotContents>
-  /** Returns a CA, a certificate and a key as PEM, which only the closed members and this run use. */
+  /** Returns a CA, a certificate and a key as PEM, which only the trial start and this run use. */
   readonly pems: () => readonly string[]
 }
 
@@ -46,7 +46,7 @@ export interface RestoreSource {
  */
 export const withAllScopes = async <I, V, T>(
   items: readonly I[],
-  scope: (item: I, inside: (value: V) => Promise<void>) => Promise<void>,
+  scope: (item: I, use: (value: V) => Promise<void>) => Promise<void>,
   work: (values: readonly V[]) => Promise<T>,
 ): Promise<T> => {
   let close = (): void => {}
@@ -54,11 +54,11 @@ export const withAllScopes = async <I, V, T>(
   const scopes: Promise<void>[] = []
   const open = (item: I) =>
     new Promise<V>((resolve, reject) => {
-      const inside = (value: V): Promise<void> => {
+      const use = (value: V): Promise<void> => {
         resolve(value)
         return closing
       }
-      scopes.push(scope(item, inside).catch(reject))
+      scopes.push(scope(item, use).catch(reject))
     })
   try {
     return await work(await Promise.all(items.map(open)))

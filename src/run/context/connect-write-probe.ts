@@ -1,11 +1,11 @@
-/** Starts the canary of a run, in the best way that its cluster allows. */
+/** Connects the write probe to the members: through the JSON gateway if possible, or else with etcdctl. */
 import {
-  canaryInterval,
-  startCanary,
-  type Canary,
-  type CanaryStart,
-  type CanaryEndpoint,
-} from '../../apply/canary.js'
+  writeProbeInterval,
+  startWriteProbe,
+  type WriteProbe,
+  type WriteProbeStart,
+  type ProbeEndpoint,
+} from '../../apply/write-probe.js'
 import type { Member } from '../../cluster/member.js'
 import { gatewayIsOff } from '../../etcd/flags/flags.js'
 import { etcdctlOn } from '../../host/etcdctl.js'
@@ -20,39 +20,42 @@ const BY_ETCDCTL = { everyMs: 500, tryMs: 5000 } as const
 const ETCDCTL_TIMEOUT_MS = 2000
 
 /**
- * Starts the canary, which keeps writing a key through every member to measure pauses in writes. `places`
- * adds the old addresses of members that will move. The sessions must survive a cancel, so that the key can
- * be removed. If the canary cannot write, returns a sentence that says why.
+ * Starts the write probe, which keeps writing a key through the members to measure write gaps.
+ * `atOldAddresses` adds the old addresses of members that will move. The sessions must survive a cancel, so
+ * that the key can be removed. If the probe cannot write, returns a sentence that says why.
  */
-export const beginCanary = async (
+export const connectWriteProbe = async (
   run: Run,
   sites: readonly Site[],
   tls: ForwardedTls | undefined,
-  places: readonly Member[],
-): Promise<Canary | string | undefined> => {
-  const members = [...memberSites({ members: places }, sites), ...memberSites(run.inputs.desired, sites)]
+  atOldAddresses: readonly Member[],
+): Promise<WriteProbe | string | undefined> => {
+  const members = [
+    ...memberSites({ members: atOldAddresses }, sites),
+    ...memberSites(run.inputs.desired, sites),
+  ]
   if (members.length === 0) return undefined
-  const first: CanaryStart = gatewayIsOff(run.inputs.desired)
+  const first: WriteProbeStart = gatewayIsOff(run.inputs.desired)
     ? { kind: 'unusable', reason: 'the inputs disable the JSON gateway' }
-    : await startGatewayCanary(members, tls, canaryInterval(run.inputs.desired))
-  if (first.kind !== 'unusable') return canaryOrReason(first)
+    : await startGatewayProbe(members, tls, writeProbeInterval(run.inputs.desired))
+  if (first.kind !== 'unusable') return probeOrReason(first)
   run.ci.info(
     `The write probe uses etcdctl on the hosts, ${1000 / BY_ETCDCTL.everyMs} times a second at most, so its gaps are coarse: ${first.reason}`,
   )
-  return canaryOrReason(await startEtcdctlCanary(members))
+  return probeOrReason(await startEtcdctlProbe(members))
 }
 
-const startGatewayCanary = async (
+const startGatewayProbe = async (
   members: readonly MemberSite[],
   tls: ForwardedTls | undefined,
   everyMs: number,
-): Promise<CanaryStart> => {
+): Promise<WriteProbeStart> => {
   if (!tls)
     return {
       kind: 'unusable',
       reason: 'this machine has no client certificate that every member accepts',
     }
-  const endpoints = members.map(({ member, site }): CanaryEndpoint => {
+  const endpoints = members.map(({ member, site }): ProbeEndpoint => {
     const agent = memberAgent(site, member, tls)
     return {
       member: member.name,
@@ -61,11 +64,11 @@ const startGatewayCanary = async (
       close: () => agent.destroy(),
     }
   })
-  return startCanary({ endpoints, everyMs })
+  return startWriteProbe({ endpoints, everyMs })
 }
 
-const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart> => {
-  const endpoints = members.map(({ member, site }): CanaryEndpoint => {
+const startEtcdctlProbe = (members: readonly MemberSite[]): Promise<WriteProbeStart> => {
+  const endpoints = members.map(({ member, site }): ProbeEndpoint => {
     const access = { endpoint: member.clientUrl, commandTimeoutMs: ETCDCTL_TIMEOUT_MS }
     return {
       member: member.name,
@@ -74,11 +77,11 @@ const startEtcdctlCanary = (members: readonly MemberSite[]): Promise<CanaryStart
       close: () => {},
     }
   })
-  return startCanary({ endpoints, ...BY_ETCDCTL })
+  return startWriteProbe({ endpoints, ...BY_ETCDCTL })
 }
 
-const canaryOrReason = (start: CanaryStart): Canary | string => {
-  if (start.kind === 'running') return start.canary
+const probeOrReason = (start: WriteProbeStart): WriteProbe | string => {
+  if (start.kind === 'running') return start.writeProbe
   return start.kind === 'denied'
     ? `No write probe: authentication is on and does not let it write (${start.reason}), so the write gap is not measured.`
     : `No write probe, so the write gap is not measured: ${start.reason}`

@@ -42,7 +42,7 @@ const UNREF = { ref: false } as const
 const COMMAND_MS = 2000
 const PROCESS_MS = 3000
 const ANSWER_MS = 3500
-/** A member that has taken this long to answer is not asked again in the same observation. */
+/** A member that has taken this long to respond is not queried again in the same observation. */
 export const SLOW_MS = 1500
 /** The time within which a member that serves usually answers. */
 export const QUICK_MS = 500
@@ -66,8 +66,8 @@ export const readMetrics = async (
   hosts: ObservationTargets,
   member: Member,
 ): Promise<MemberMetrics | undefined> => {
-  const ask = metricsClientFor(hosts, member)
-  return ask && readMetricsPort(ask, COMMAND_MS, { withStart: true })
+  const metrics = metricsClientFor(hosts, member)
+  return metrics && readMetricsPort(metrics, COMMAND_MS, { withStart: true })
 }
 
 /** Returns undefined if there is no session to the member's host. */
@@ -95,8 +95,8 @@ export const checkReady = (
 }
 
 /**
- * Checks whether a member serves linearizable reads. Asks its metrics port. Without a verdict, asks etcdctl,
- * unless the member is a learner or its port is closed. Without a session, asks from other hosts.
+ * Checks whether a member serves linearizable reads, through its metrics port. If that is inconclusive, uses
+ * etcdctl, unless the member is a learner or its port is closed. Without a session, queries from other hosts.
  */
 const servesReads = async (
   hosts: ObservationTargets,
@@ -104,14 +104,14 @@ const servesReads = async (
   isLearner: Promise<boolean>,
 ): Promise<boolean> => {
   const site = hosts.siteOf(member.name)
-  const ask = metricsClientFor(hosts, member)
-  if (!site || !ask) {
-    const health = await askFromOtherHosts(hosts, member, HEALTH)
+  const metrics = metricsClientFor(hosts, member)
+  if (!site || !metrics) {
+    const health = await queryFromOtherHosts(hosts, member, HEALTH)
     return health.ok && readSucceeded(health.value)
   }
-  const ready = await isReady(ask, COMMAND_MS)
+  const ready = await isReady(metrics, COMMAND_MS)
   if (ready !== undefined) return ready
-  if (await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
+  if (await Promise.race([isClientPortClosed(site, member), sleep(COMMAND_MS, false, UNREF)])) return false
   if (await Promise.race([isLearner, sleep(QUICK_MS, false, UNREF)])) return false
   const health = await runEtcdctlFrom(hosts, member, member, HEALTH)
   return health.ok && readSucceeded(health.value)
@@ -126,7 +126,7 @@ export const readSucceeded = ({ healthy, error }: HealthEntry): boolean =>
   healthy || error.startsWith('Active Alarm')
 
 /** Runs etcdctl against a member that has no session, from one other host after another until it answers. */
-const askFromOtherHosts = async <T>(
+const queryFromOtherHosts = async <T>(
   hosts: ObservationTargets,
   member: Member,
   question: Question<T>,
@@ -143,25 +143,25 @@ const askFromOtherHosts = async <T>(
 export const readStatus = (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> =>
   gatewayOrEtcdctl(hosts.gatewayOf?.(member.name)?.status(COMMAND_MS), () => statusByEtcdctl(hosts, member))
 
-/** `quick` is the answer of etcd's HTTP gateway. */
 const gatewayOrEtcdctl = async <T>(
-  quick: Promise<Answer<T>> | undefined,
+  byGateway: Promise<Answer<T>> | undefined,
   byEtcdctl: () => Promise<Answer<T>>,
 ): Promise<Answer<T>> => {
-  const answer = await answerInTime(quick)
+  const answer = await answerInTime(byGateway)
   return answer.ok ? answer : byEtcdctl()
 }
 
 /**
- * Reads a member's status with etcdctl on its host, and elsewhere if that host could not ask.
- * A closed port fails at once, because etcdctl would wait for its whole timeout.
+ * Reads a member's status with etcdctl on its host, or on another host if that fails. A closed port fails at
+ * once, because etcdctl would wait for its whole timeout.
  */
 const statusByEtcdctl = async (hosts: ObservationTargets, member: Member): Promise<Answer<StatusEntry>> => {
   const site = hosts.siteOf(member.name)
-  if (!site) return askFromOtherHosts(hosts, member, STATUS)
-  const isClosed = await Promise.race([nobodyListens(site, member), sleep(COMMAND_MS, undefined, UNREF)])
+  if (!site) return queryFromOtherHosts(hosts, member, STATUS)
+  const isClosed = await Promise.race([isClientPortClosed(site, member), sleep(COMMAND_MS, undefined, UNREF)])
   if (isClosed) return { ok: false, reason: `nothing listens on ${member.clientUrl}` }
-  const ask = (from: Member): Promise<Answer<StatusEntry>> => runEtcdctlFrom(hosts, from, member, STATUS)
+  const queryFrom = (from: Member): Promise<Answer<StatusEntry>> =>
+    runEtcdctlFrom(hosts, from, member, STATUS)
   const { members } = hosts
   const index = members.indexOf(member)
   const other = [...members.slice(index + 1), ...members.slice(0, index)].find(({ name }) =>
@@ -169,16 +169,16 @@ const statusByEtcdctl = async (hosts: ObservationTargets, member: Member): Promi
   )
   // A stalled host would cost a further timeout, and an observation must end well before a rollback timer
   // fires.
-  if (isClosed === undefined && other) return ask(other)
-  const own = await ask(member)
-  // A timeout without a connection error means that the member is slow, whoever asks.
+  if (isClosed === undefined && other) return queryFrom(other)
+  const own = await queryFrom(member)
+  // A timeout without a connection error means that the member is slow, so another host would do no better.
   if (own.ok || /deadline exceeded\)?$/.test(own.reason)) return own
-  const second = other && (await ask(other))
+  const second = other && (await queryFrom(other))
   return second?.ok ? second : own
 }
 
 /** Checks whether a member's client port refuses connections. False if unknown, as for a host name. */
-const nobodyListens = async (site: Site, { address, clientUrl }: Member): Promise<boolean> => {
+const isClientPortClosed = async (site: Site, { address, clientUrl }: Member): Promise<boolean> => {
   // sshd would resolve a name while everything else on the connection waits.
   if (isIP(address) === 0) return false
   try {
@@ -198,19 +198,19 @@ export const readMemberList = async (
   hosts: ObservationTargets,
   readiness: readonly Promise<boolean>[],
 ): Promise<MemberListReply | undefined> => {
-  const asked = new Set<Member>()
+  const queried = new Set<Member>()
   const lists: MemberListReply[] = []
   for (;;) {
-    const found = await Promise.any(
+    const source = await Promise.any(
       hosts.members.map(async (member, index) => {
-        if (asked.has(member) || !(await readiness[index]!)) throw new Error('not that one')
+        if (queried.has(member) || !(await readiness[index]!)) throw new Error('not that one')
         return member
       }),
     ).catch(() => undefined)
-    if (!found) return mostCompleteList(lists)
-    asked.add(found)
-    const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(found.name)?.members(COMMAND_MS), () =>
-      runEtcdctlFrom(hosts, found, found, MEMBERS),
+    if (!source) return mostCompleteList(lists)
+    queried.add(source)
+    const listed = await gatewayOrEtcdctl(hosts.gatewayOf?.(source.name)?.members(COMMAND_MS), () =>
+      runEtcdctlFrom(hosts, source, source, MEMBERS),
     )
     // If a member seems never to have started, another member's list may be more complete.
     if (listed.ok && listed.value.members.every(({ clientUrls }) => clientUrls.length > 0))
@@ -231,11 +231,11 @@ const runEtcdctlFrom = <T>(
 }
 
 /** Waits for an answer, and turns a timeout, an error or a missing session (undefined) into a reason. */
-const answerInTime = async <T>(work: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
-  if (!work) return { ok: false, reason: NO_SESSION }
+const answerInTime = async <T>(engine: Promise<Answer<T>> | undefined): Promise<Answer<T>> => {
+  if (!engine) return { ok: false, reason: NO_SESSION }
   const late = sleep(ANSWER_MS, { ok: false as const, reason: 'its host does not answer' }, UNREF)
   try {
-    return await Promise.race([work, late])
+    return await Promise.race([engine, late])
   } catch (error) {
     return { ok: false, reason: errorClause(error) }
   }

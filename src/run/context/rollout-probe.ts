@@ -1,8 +1,8 @@
-/** Decides when the canary writes, and reports what it measured. */
-import type { Canary } from '../../apply/canary.js'
+/** Decides whether the write probe runs during a rollout, and reports what it measured. */
+import type { WriteProbe } from '../../apply/write-probe.js'
 import type { PreparationProbe } from '../../apply/context.js'
 import type { Member } from '../../cluster/member.js'
-import type { RollTask } from '../../engine/port.js'
+import type { RolloutTask } from '../../engine/driver.js'
 import type { Site } from '../../host/site.js'
 import type { MemberPhase, WriteGap } from '../../report/outcome.js'
 import { describePhase } from '../../report/phases.js'
@@ -11,7 +11,7 @@ import { count } from '../../text.js'
 import { mustHurry, waitAtMost } from '../../time/abort.js'
 import { formatDuration } from '../../time/format.js'
 import type { Run } from '../run.js'
-import { beginCanary } from './canary.js'
+import { connectWriteProbe } from './connect-write-probe.js'
 
 /** The limit for stopping after a cancel. An unresponsive host must not use up the time for reporting. */
 const STOP_MS = 1200
@@ -21,15 +21,15 @@ interface Interval {
   readonly to: number
 }
 
-export interface WriteProbe {
-  readonly canary: Canary
+export interface RolloutProbe {
+  readonly writeProbe: WriteProbe
   /** From now on, gaps belong to the engine's phases and count toward `max-write-gap`. */
   endPreparation(): void
-  /** Stops writing, logs the figures, and adds them to the run's report with those of the members' turns. */
+  /** Stops writing, logs the measurements, and adds them and the gaps of the members' turns to the report. */
   stop(turns?: WriteGap['turns']): Promise<void>
 }
 
-/** Returns the phase that has the most time in common with a gap. */
+/** Returns the phase that overlaps a gap the longest. */
 export const phaseOfGap = (
   gap: Interval,
   spans: readonly (MemberPhase & Interval)[],
@@ -48,48 +48,54 @@ interface ProbeAccess {
   readonly isEarly?: true
 }
 
-/** Starts the canary, unless it is off, there is no quorum, a database is nearly full, or it cannot write. */
-export const startWriteProbe = async (
+/** Starts the probe, unless it is off or cannot write, there is no quorum, or a database is nearly full. */
+export const startRolloutProbe = async (
   run: Run,
-  { clusterId, full = [] }: Pick<RollTask, 'clusterId' | 'full'>,
+  { clusterId, full = [] }: Pick<RolloutTask, 'clusterId' | 'full'>,
   { sites, tls, places, isEarly }: ProbeAccess,
-): Promise<WriteProbe | undefined> => {
+): Promise<RolloutProbe | undefined> => {
   if (!run.inputs.desired.roll.canary || clusterId === '') return undefined
   const start =
     full.length === 0
-      ? await beginCanary(run, sites, tls, places)
+      ? await connectWriteProbe(run, sites, tls, places)
       : `No write probe, so the write gap is not measured: the database of ${full.join(', ')} is near its quota, so a write could raise the NOSPACE alarm`
   if (typeof start === 'string') {
-    // The roll tries again, and gives the reason.
+    // The rolling restart tries again, and logs the reason then.
     if (!isEarly) run.ci.info(start)
     return undefined
   }
-  const canary = start
-  if (!canary) return undefined
+  const writeProbe = start
+  if (!writeProbe) return undefined
   const from = performance.now()
-  if (isEarly) await canary.beginPreparation()
+  if (isEarly) await writeProbe.beginPreparation()
   let preparedAt = isEarly ? Infinity : from
   return {
-    canary,
+    writeProbe,
     endPreparation: () => {
       preparedAt = performance.now()
-      canary.endPreparation()
+      writeProbe.endPreparation()
     },
     stop: async (turns = []) => {
-      const stopping = canary.stop()
+      const stopping = writeProbe.stop()
       await (mustHurry(run.signal) ? waitAtMost(stopping, STOP_MS) : stopping)
-      const { longestMs, from: gapFrom, failed } = canary.gap()
+      const { longestMs, from: gapFrom, failed } = writeProbe.gap()
       const during = phaseOfGap({ from: gapFrom, to: gapFrom + longestMs }, [
         { member: '', phase: 'preparation', from, to: preparedAt },
         ...(run.progress.phases ?? []),
       ])
-      record(run, { longestMs, during, failed, unmeasuredMs: Math.ceil(canary.ignoredMs()), turns })
+      recordWriteGap(run, {
+        longestMs,
+        during,
+        failed,
+        unmeasuredMs: Math.ceil(writeProbe.ignoredMs()),
+        turns,
+      })
     },
   }
 }
 
-/** A run may start the canary several times. The report has the longest of all gaps. */
-const record = ({ ci, inputs, progress }: Run, gap: WriteGap): void => {
+/** A run may start the write probe several times. The report has the longest of all gaps. */
+const recordWriteGap = ({ ci, inputs, progress }: Run, gap: WriteGap): void => {
   const before = progress.writeGap
   const { longestMs, during } = before && before.longestMs > gap.longestMs ? before : gap
   progress.writeGap = {
@@ -109,12 +115,12 @@ const record = ({ ci, inputs, progress }: Run, gap: WriteGap): void => {
     )
 }
 
-/** Keeps the probe of a preparation until `handOver` gives it to the roll, or until it is stopped. */
+/** Holds the preparation's probe until `handOver` passes it to the engine, or until it is stopped. */
 export const preparationProbe = (
-  start: () => Promise<WriteProbe | undefined>,
-): PreparationProbe & { handOver(): WriteProbe | undefined } => {
-  let running: WriteProbe | undefined
-  const handOver = (): WriteProbe | undefined => {
+  start: () => Promise<RolloutProbe | undefined>,
+): PreparationProbe & { handOver(): RolloutProbe | undefined } => {
+  let running: RolloutProbe | undefined
+  const handOver = (): RolloutProbe | undefined => {
     const probe = running
     running = undefined
     probe?.endPreparation()

@@ -1,4 +1,4 @@
-/** A run that fails after part of its work leaves a plan that its `expect-plan` no longer approves. */
+/** Advises a new plan after a failed run whose changes have made its `expect-plan` digest outdated. */
 import { type Operation, operationName } from '../../cluster/operations.js'
 import { type AdvisedRun, Failure } from '../../failure.js'
 import { PLAN_NOT_APPROVED, planAgain } from '../../plan/blocked.js'
@@ -10,7 +10,7 @@ import type { Progress } from '../run.js'
 const KEEPS_DIGEST: readonly StageKind[] = ['revert-leftovers', 'snapshot', 'staging']
 
 /** Returns true when in doubt, because a new plan is never refused. */
-const isApprovalSpent = (
+const isDigestOutdated = (
   operation: Operation,
   { begunStages = [], roll }: Pick<Progress, 'begunStages' | 'roll'>,
 ): boolean => {
@@ -58,7 +58,7 @@ export const adviseAfterApprovedRun = (
   // With `expect-plan: pull-request`, the user has no digest to give.
   if (isFromPullRequest && failure instanceof Failure && failure.facts.kinds?.includes(PLAN_NOT_APPROVED))
     return { failure: failure.withFacts({ next: NEW_PULL_REQUEST }), commandFor }
-  if (failure === undefined || !isApprovalSpent(operation, progress)) return { failure, commandFor }
+  if (failure === undefined || !isDigestOutdated(operation, progress)) return { failure, commandFor }
   const how = isFromPullRequest ? NEW_PULL_REQUEST : planAgain(operation).next
   return {
     failure: withNewPlanAdvised(operation, failure, how),

@@ -1,3 +1,6 @@
+// Applies the stages of a plan. `EXECUTORS` maps each stage to its function, and `applyStages` calls them in
+// order. A rolling upgrade consists mainly of the stages `staging` and `roll`.
+
 import { finishTurns } from './stages/finish-turns.js'
 import { discardUnrecordedData } from '../host/restore.js'
 import { clearStaged } from '../host/roll.js'
@@ -14,7 +17,7 @@ import {
 } from './context.js'
 import { resumeDependentsAfterStages } from './dependents.js'
 import { recordWhatMembersLoaded } from './record-loaded.js'
-import type { RestoreContext } from './restore-work.js'
+import type { RestoreContext } from './restore-state.js'
 import * as bootstrap from './stages/bootstrap.js'
 import { cancelRestore } from './stages/cancel-restore.js'
 import * as change from './stages/change.js'
@@ -26,7 +29,7 @@ import { completeStoredMemberLists } from './stages/member-rows.js'
 import * as members from './stages/members.js'
 import { prepareNewLayout } from './stages/new-layout.js'
 import { removeOldData } from './stages/old-data.js'
-import { relocate, settleLeftovers } from './stages/relocate.js'
+import { relocate, resolveEarlierChanges } from './stages/relocate.js'
 import * as restart from './stages/restart.js'
 import * as restore from './stages/restore.js'
 import * as raft from './stages/save-snapshots.js'
@@ -34,7 +37,7 @@ import { startStoppedMembers } from './stages/start.js'
 import { placeTlsFiles } from './stages/tls-files.js'
 import * as users from './stages/users.js'
 
-/** Time limit for cleaning up after a cancel. A silent host must not use up the time for the report. */
+/** Time limit for cleanup after a cancel. An unresponsive host must not use up the time for the report. */
 const CLEANUP_AFTER_CANCEL_MS = 1200
 
 /**
@@ -72,23 +75,23 @@ type Executors<Kinds extends StageKind, C> = {
 
 const verify = (_: unknown, context: VerifyingContext): Promise<void> => context.verify()
 
-const AROUND_TURNS = {
-  'cancel-downgrade': downgrade.cancelLeftDowngrade,
+const RESTART_AND_REBOOT_STAGES = {
+  'cancel-downgrade': downgrade.cancelLeftoverDowngrade,
   'finish-turns': restart.finishRestartTurns,
   'save-snapshots': raft.saveRaftSnapshots,
   verify,
   'forget-turns': restart.forgetTurns,
 }
 
-/** The executor of each stage of each operation. All throw a Failure that names the state of the hosts. */
+/** The executor of each stage of each operation. All throw a Failure with the state of the hosts. */
 const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Contexts[O]> } = {
   deploy: {
     'restore-cancel': cancelRestore,
-    'revert-leftovers': settleLeftovers,
-    // `carryOut` does this work after any stage that starts a member.
+    'revert-leftovers': resolveEarlierChanges,
+    // `applyStages` does this work after any stage that starts a member.
     resume: () => Promise.resolve(),
-    'revert-authentication': users.revertUnprovenSwitches,
-    disband: members.disbandOtherMembers,
+    'revert-authentication': users.rollBackUnverifiedAuthentication,
+    disband: members.retireOtherMembers,
     force: members.rebuildFromOneMember,
     fetch: bootstrap.fetchReleases,
     prepare: bootstrap.prepareHosts,
@@ -98,10 +101,10 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     'tls-files': placeTlsFiles,
     correct: change.correctHosts,
     tools: change.installTools,
-    certificates: change.renewCertificatesBeforeRoll,
+    certificates: change.renewCertificatesBeforeRestarts,
     start: startStoppedMembers,
     'finish-turns': finishTurns,
-    'cancel-downgrade': downgrade.cancelLeftDowngrade,
+    'cancel-downgrade': downgrade.cancelLeftoverDowngrade,
     'save-snapshots': raft.saveRaftSnapshots,
     'member-rows': completeStoredMemberLists,
     snapshot: change.takePlannedSnapshots,
@@ -114,11 +117,11 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     readdress: members.updatePeerUrls,
     relocate,
     'enable-downgrade': downgrade.lowerStorageVersion,
-    roll: change.rollMembers,
+    roll: change.applyRollingRestart,
     prune: change.pruneOldReleases,
     'end-downgrade': downgrade.finishDowngrade,
     'late-save-snapshots': raft.saveRaftSnapshots,
-    'late-certificates': change.renewCertificatesAfterRoll,
+    'late-certificates': change.renewCertificatesAfterRestarts,
     verify,
     confirm: bootstrap.removeBootstrapMarkers,
     users: users.changeUsers,
@@ -133,14 +136,14 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
     disarm: defrag.disarmNoSpaceAlarm,
     verify,
   },
-  restart: { ...AROUND_TURNS, thaw: restart.thawMembers, restart: restart.restartInTurn },
-  reboot: { ...AROUND_TURNS, reboot: restart.restartInTurn },
+  restart: { ...RESTART_AND_REBOOT_STAGES, thaw: restart.thawMembers, restart: restart.restartInTurn },
+  reboot: { ...RESTART_AND_REBOOT_STAGES, reboot: restart.restartInTurn },
   restore: {
     fetch: bootstrap.fetchReleases,
     'restore-prepare': restore.prepareRestoreHosts,
     'restore-build': restore.buildRestoreData,
     'restore-stop': restore.stopOldMembers,
-    'restore-set-aside': restore.setAllOldDataAside,
+    'restore-set-aside': restore.moveAllOldDataAside,
     'restore-prove': restore.runRestoreTrial,
     'restore-commit': restore.commitRestore,
     'restore-install': bootstrap.prepareHosts,
@@ -154,7 +157,7 @@ const EXECUTORS: { readonly [O in keyof Contexts]: Executors<StageKindOf<O>, Con
 }
 
 /**
- * Removes what a dead run has left on the hosts: staged and temporary files, an idle rollback unit, and new
+ * Removes what a killed run has left on the hosts: staged and temporary files, an idle rollback unit, and new
  * data for a restore that never began, with the protection of its snapshot. The files may hold a key or a
  * snapshot. No member uses them, so the removal does not count as a change. Errors are ignored: the next run
  * tries again.
@@ -184,22 +187,22 @@ export const removeAbandonedFiles = async ({
   )
 }
 
-const isRoll = ({ kind }: Stage): boolean => kind === 'roll'
+const isRollingRestart = ({ kind }: Stage): boolean => kind === 'roll'
 const isPreparation = ({ kind }: Stage): boolean => ['snapshot', 'staging', 'enable-downgrade'].includes(kind)
 
 const STARTS_MEMBERS: readonly (keyof Contexts)[] = ['deploy', 'restart', 'reboot', 'restore']
 
 /**
- * Carries out the stages in their operation's order, then starts the units that were stopped with etcd, and
+ * Applies the stages in their operation's order, then starts the units that were stopped with etcd, and
  * records which files the members have loaded. Marks the run as changed before a stage that touches a member.
  * Throws Failure if a stage fails.
  */
-export const carryOut = async <O extends keyof Contexts>(
+export const applyStages = async <O extends keyof Contexts>(
   operation: O,
   stages: readonly Stage[],
   context: Contexts[O],
 ): Promise<void> => {
-  // The chapters below let only the stages of this operation through.
+  // The cast is safe, because the loop below runs only this operation's stages.
   const executors = EXECUTORS[operation] as Executors<StageKind, Contexts[O]>
   const call = <K extends StageKind>({ kind, items }: StageOf<K>): Promise<void> =>
     executors[kind](items, context)
@@ -207,15 +210,15 @@ export const carryOut = async <O extends keyof Contexts>(
     if (touchedBy(stage).length > 0) context.markChanged(stage)
     return call(stage)
   }
-  const probe = stages.some(isRoll) ? context.preparationProbe : undefined
+  const probe = stages.some(isRollingRestart) ? context.preparationProbe : undefined
   try {
     for (const chapter of chaptersOf(operation)) {
       const planned = stages.filter(({ kind }) => chapter.stages.some((record) => record.kind === kind))
       if (planned.length === 0) continue
-      // The roll takes the probe over. Other work may change the members through which it writes.
+      // The rolling restart takes over the write probe. Any other stage may change the members it writes to.
       if (planned.some(isPreparation)) await probe?.start()
-      else if (!planned.some(isRoll)) await probe?.stop()
-      await carryOutChapter(chapter, planned, context, execute)
+      else if (!planned.some(isRollingRestart)) await probe?.stop()
+      await applyStageGroup(chapter, planned, context, execute)
     }
   } finally {
     await probe?.stop()
@@ -225,10 +228,10 @@ export const carryOut = async <O extends keyof Contexts>(
 }
 
 /**
- * Carries out the planned stages of one chapter (stages that share a log group), in parallel if the chapter
- * says so. If they stage files on the hosts and fail, those files are removed.
+ * Applies a group of stages that share a title in the log, in parallel if the group allows that. If they
+ * stage files on the hosts and fail, those files are removed.
  */
-const carryOutChapter = (
+const applyStageGroup = (
   { title, parallel }: Chapter,
   stages: readonly Stage[],
   context: StageContext,
@@ -239,8 +242,10 @@ const carryOutChapter = (
     else for (const stage of stages) await execute(stage)
   }
   const changesHosts = stages.some((stage) => touchedBy(stage).length > 0)
-  const part = (): Promise<void> =>
-    title ? context.part(title(stages[0]?.items.length ?? 0), work, changesHosts) : work()
-  // The cleanup wraps the whole part, because a cancelled run fails before the part's work begins.
-  return stages.some(({ kind }) => STAGES[kind].stagesFiles) ? clearStagedOnFailure(context, part) : part()
+  const runInLogGroup = (): Promise<void> =>
+    title ? context.group(title(stages[0]?.items.length ?? 0), work, changesHosts) : work()
+  // The cleanup wraps the whole log group, because a cancelled run fails before the group's work begins.
+  return stages.some(({ kind }) => STAGES[kind].stagesFiles)
+    ? clearStagedOnFailure(context, runInLogGroup)
+    : runInLogGroup()
 }

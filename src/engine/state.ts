@@ -1,31 +1,34 @@
+// The state that all steps of a rollout share, and the helpers that read and update it: the choice of the
+// next member, cached observations, health checks and phases.
+
 import type { RolloutPhase } from '../cluster/roll/phase.js'
 import type { HealthBaseline } from '../cluster/roll/restarts.js'
 import type { HealthFinding } from '../health/finding.js'
 import type { Unchecked } from '../health/verdict.js'
 import { CrashWatch } from './crash-watch.js'
 import {
-  type judgeCluster,
-  type judgeMember,
+  type checkCluster,
+  type checkMember,
   type MemberRequirements,
-  judgeLinks,
+  checkLinks,
   linksRepairedBy,
 } from './gates.js'
 import {
   type ClusterView,
-  type RollTask,
-  type RollPolicy,
-  type RollResult,
+  type RolloutTask,
+  type RolloutPolicy,
+  type RolloutResult,
   type ClusterDriver,
   type CurrentPhase,
-  type RollListener,
+  type RolloutListener,
   describeRefusal,
   type Verdict,
   type MemberView,
   type HostReading,
-} from './port.js'
+} from './driver.js'
 import { findLeader, findMember, isOutsideCluster } from './view.js'
 
-export type Next =
+export type NextMember =
   | { readonly kind: 'next'; readonly member: string }
   /** No member may be changed now, because of `member`. */
   | { readonly kind: 'blocked'; readonly member: string; readonly reason: string }
@@ -36,34 +39,39 @@ export interface Unhealthy {
   readonly reason: string
 }
 
-export const describeUnhealthy = (sick: readonly Unhealthy[]): string =>
-  sick.map((one) => describeRefusal(one)).join('; ')
+export const describeUnhealthy = (unhealthy: readonly Unhealthy[]): string =>
+  unhealthy.map((one) => describeRefusal(one)).join('; ')
 
 /**
  * Chooses the next member to restart: an unhealthy one first, then followers whose restart repairs a
  * connection, then the other followers in the order of `hosts`, and the leader last.
  *
  * No member is chosen while another voter is unhealthy. The exception is a member that is down anyway,
- * because restarting it costs no vote. `done` names the finished members, `sick` all unhealthy voters.
+ * because restarting it costs no vote. `done` lists the finished members, and `unhealthy` all unhealthy
+ * voters.
  */
 export const nextMember = (
   view: ClusterView,
-  task: RollTask,
+  task: RolloutTask,
   done: readonly string[],
-  sick: readonly Unhealthy[],
-): Next => {
+  unhealthy: readonly Unhealthy[],
+): NextMember => {
   const waiting = task.members
     .filter(({ name, roll }) => roll && !done.includes(name))
     .map(({ name }) => name)
   if (waiting.length === 0) return { kind: 'finished' }
   const repairsLinks = (candidate: string): boolean =>
     linksRepairedBy(task.members.find(({ name }) => name === candidate)) !== undefined
-  if (sick.length > 0) {
-    const repairable = sick.find(
-      ({ member }) => waiting.includes(member) && (sick.length === 1 ? hostResponds : isDown)(view, member),
+  if (unhealthy.length > 0) {
+    const repairable = unhealthy.find(
+      ({ member }) =>
+        waiting.includes(member) && (unhealthy.length === 1 ? hostResponds : isDown)(view, member),
     )
     if (repairable) return { kind: 'next', member: repairable.member }
-    return { kind: 'blocked', ...(sick.find(({ member }) => !waiting.includes(member)) ?? sick[0]!) }
+    return {
+      kind: 'blocked',
+      ...(unhealthy.find(({ member }) => !waiting.includes(member)) ?? unhealthy[0]!),
+    }
   }
   const leader = findLeader(view)?.name
   const followers = waiting.filter((name) => name !== leader)
@@ -81,10 +89,10 @@ const isDown = (view: ClusterView, name: string): boolean =>
 const activeState = (view: ClusterView, name: string): string | undefined =>
   findMember(view, name)?.activeState
 
-/** The decisions of a roll. The rest of the engine only carries them out. */
-export interface RollRules {
-  readonly judgeMember: typeof judgeMember
-  readonly judgeCluster: typeof judgeCluster
+/** The decisions of a rollout, which differ by operation. The rest of the engine only applies them. */
+export interface RolloutRules {
+  readonly checkMember: typeof checkMember
+  readonly checkCluster: typeof checkCluster
   readonly nextMember: typeof nextMember
 }
 
@@ -101,18 +109,18 @@ export interface HealthWatch {
 
 /** The state of one pass of the engine over the members. */
 export interface EngineState {
-  readonly task: RollTask
-  readonly policy: RollPolicy
+  readonly task: RolloutTask
+  readonly policy: RolloutPolicy
   readonly driver: ClusterDriver
   readonly signal: AbortSignal
-  readonly rules: RollRules
-  readonly listener: RollListener
+  readonly rules: RolloutRules
+  readonly listener: RolloutListener
   /** Member IDs by name, from the first observation. */
   readonly ids: Map<string, string>
   /** Members that this run has changed and confirmed, in order. */
-  readonly rolled: string[]
-  /** Members that this run reverted because an earlier run left them unconfirmed. */
-  readonly revertedLeftovers: string[]
+  readonly changed: string[]
+  /** Members that this run rolled back because an earlier run left them unconfirmed. */
+  readonly rolledBackUnconfirmed: string[]
   /** The time of the cancel on the driver's clock; undefined if there was none. */
   cancelledAt: number | undefined
   /** The leader's raft index at the last observation. */
@@ -136,35 +144,35 @@ export interface EngineState {
 }
 
 export const createState = (
-  task: RollTask,
-  policy: RollPolicy,
+  task: RolloutTask,
+  policy: RolloutPolicy,
   driver: ClusterDriver,
   signal: AbortSignal,
-  rules: RollRules,
-  listener: RollListener,
+  rules: RolloutRules,
+  listener: RolloutListener,
 ): EngineState => {
-  const work: EngineState = {
+  const engine: EngineState = {
     task,
     policy,
     signal,
     rules,
     listener,
     driver: watchActions(driver, () => {
-      work.cachedView = undefined
+      engine.cachedView = undefined
     }),
     ids: new Map(),
     savedBaselines: new Map(),
     deferredWatches: new Map(),
     crashWatch: new CrashWatch(task),
-    rolled: [],
-    revertedLeftovers: [...(task.undone ?? [])],
+    changed: [],
+    rolledBackUnconfirmed: [...(task.undone ?? [])],
     cancelledAt: signal.aborted ? driver.now() : undefined,
     leaderIndex: undefined,
     cachedView: undefined,
     currentPhase: undefined,
   }
-  signal.addEventListener('abort', () => (work.cancelledAt ??= driver.now()), { once: true })
-  return work
+  signal.addEventListener('abort', () => (engine.cancelledAt ??= driver.now()), { once: true })
+  return engine
 }
 
 /**
@@ -194,22 +202,22 @@ const watchActions = (driver: ClusterDriver, onAction: () => void): ClusterDrive
     swap: action(driver.swap),
     restart: action(driver.restart),
     disarm: action(driver.disarm),
-    revert: action(driver.revert),
+    rollBack: action(driver.rollBack),
     requireRoomToDefragment: action(driver.requireRoomToDefragment),
     defragment: action(driver.defragment),
     addLearner: action(driver.addLearner),
-    found: action(driver.found),
+    startNewMember: action(driver.startNewMember),
     promote: action(driver.promote),
-    readdress: action(driver.readdress),
+    updatePeerUrls: action(driver.updatePeerUrls),
     remove: action(driver.remove),
-    lastWords: action(driver.lastWords),
+    readExitReason: action(driver.readExitReason),
     audit: action(driver.audit),
     turns: { ...turns, save: action(turns.save), delete: action(turns.delete) },
-    ...(driver.leftChange && { leftChange: action(driver.leftChange) }),
+    ...(driver.inspectUnconfirmed && { inspectUnconfirmed: action(driver.inspectUnconfirmed) }),
     ...(driver.dependentsDown && { dependentsDown: action(driver.dependentsDown) }),
     ...(driver.dependentsLeftDown && { dependentsLeftDown: action(driver.dependentsLeftDown) }),
     connectedPeers: action(driver.connectedPeers),
-    ...(driver.oldMembers && { oldMembers: action(driver.oldMembers) }),
+    ...(driver.compareMembership && { compareMembership: action(driver.compareMembership) }),
     ...(health && {
       health: {
         read: action(health.read),
@@ -235,68 +243,68 @@ export interface ViewWithIndex {
 
 /**
  * Returns a view of the cluster, with the leader's raft index at the previous observation. Also queries the
- * hosts in `closely`, by default all. Reuses the last observation if it covers those hosts and no action or
- * wait has followed. Throws if nothing can be queried.
+ * hosts in `queryHosts`, by default all. Reuses the last observation if it covers those hosts and no action
+ * or wait has followed. Throws if nothing can be queried.
  */
-export const observe = async (work: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
-  if (work.cachedView && coversHosts(work.cachedView, closely)) return work.cachedView
-  const view = await work.crashWatch.observe(work.driver, closely)
-  const index = work.leaderIndex
-  work.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
-  work.listener.looked?.(view)
-  work.cachedView = { view, index, closely }
-  return work.cachedView
+export const observe = async (engine: EngineState, closely?: readonly string[]): Promise<ViewWithIndex> => {
+  if (engine.cachedView && coversHosts(engine.cachedView, closely)) return engine.cachedView
+  const view = await engine.crashWatch.observe(engine.driver, closely)
+  const index = engine.leaderIndex
+  engine.leaderIndex = findLeader(view)?.status?.raftIndex ?? index
+  engine.listener.observed?.(view)
+  engine.cachedView = { view, index, closely }
+  return engine.cachedView
 }
 
 /** The longest call, in milliseconds, after which the preceding observation is still valid. */
-const BRIEF_MS = 500
+const CACHE_VALID_MS = 500
 
 /**
  * Runs `call`, and keeps the cached observation if the call took at most half a second, because a new
  * observation puts load on every member. The call must leave the members running as they are. Do not use this
  * right before a restart, which needs a fresh observation.
  */
-export const callKeepingCachedView = async <T>(work: EngineState, call: () => Promise<T>): Promise<T> => {
-  const { cachedView, driver } = work
+export const callKeepingCachedView = async <T>(engine: EngineState, call: () => Promise<T>): Promise<T> => {
+  const { cachedView, driver } = engine
   const began = driver.now()
   const result = await call()
-  if (driver.now() - began <= BRIEF_MS) work.cachedView = cachedView
+  if (driver.now() - began <= CACHE_VALID_MS) engine.cachedView = cachedView
   return result
 }
 
 /** Marks a member's rollback timer as stopped in the cached observation, if there is one. */
-export const noteConfirmed = (work: EngineState, member: string): void => {
-  if (!work.cachedView) return
-  const { view } = work.cachedView
+export const markConfirmedInCache = (engine: EngineState, member: string): void => {
+  if (!engine.cachedView) return
+  const { view } = engine.cachedView
   const members = view.members.map((seen) => (seen.name === member ? { ...seen, armed: false } : seen))
-  work.cachedView = { ...work.cachedView, view: { ...view, members } }
+  engine.cachedView = { ...engine.cachedView, view: { ...view, members } }
 }
 
 const coversHosts = ({ closely: seen }: ViewWithIndex, closely: readonly string[] | undefined): boolean =>
   seen === undefined || (closely?.every((name) => seen.includes(name)) ?? false)
 
 /** Returns the members that need no more work: changed by this run, or up to date already. */
-export const doneMembers = ({ task, rolled }: EngineState): readonly string[] =>
-  task.members.filter(({ name, roll }) => !roll || rolled.includes(name)).map(({ name }) => name)
+export const doneMembers = ({ task, changed }: EngineState): readonly string[] =>
+  task.members.filter(({ name, roll }) => !roll || changed.includes(name)).map(({ name }) => name)
 
-export const remainingMembers = (work: EngineState): readonly string[] => {
-  const done = doneMembers(work)
-  return work.task.members.map(({ name }) => name).filter((name) => !done.includes(name))
+export const remainingMembers = (engine: EngineState): readonly string[] => {
+  const done = doneMembers(engine)
+  return engine.task.members.map(({ name }) => name).filter((name) => !done.includes(name))
 }
 
-export const successResult = ({ rolled }: EngineState): RollResult => ({
-  rolled: [...rolled],
+export const successResult = ({ changed }: EngineState): RolloutResult => ({
+  rolled: [...changed],
   reverted: undefined,
   untouched: [],
 })
 
 /**
- * Returns the option of `waitFor` that says which hosts to query besides etcd. All hosts are queried before
- * the first member's change and after the last, because an earlier run may have left a revert timer. None are
- * in between, because the locks keep other runs out.
+ * Returns the `waitFor` option that selects the hosts to query besides etcd. All hosts are queried before the
+ * first member's change and after the last, because an earlier run may have left a rollback timer. In between
+ * none are, because the locks keep other runs out.
  */
-export const hostsToQuery = (work: EngineState): { readonly closely?: readonly string[] } =>
-  work.rolled.length > 0 && remainingMembers(work).length > 0 ? { closely: [] } : {}
+export const hostsToQuery = (engine: EngineState): { readonly closely?: readonly string[] } =>
+  engine.changed.length > 0 && remainingMembers(engine).length > 0 ? { closely: [] } : {}
 
 /** Returns the version that a member must serve afterwards; empty means any. */
 export const targetVersion = ({ task }: EngineState, member: string): string =>
@@ -309,56 +317,62 @@ export const memberRequirements = ({ task, ids }: EngineState, member: string): 
   version: task.members.find(({ name }) => name === member)?.version,
 })
 
-export const judgeAllExcept =
-  (work: EngineState, except: readonly string[]) =>
+export const clusterCheckExcept =
+  (engine: EngineState, except: readonly string[]) =>
   (view: ClusterView, index: string | undefined): Verdict =>
-    work.rules.judgeCluster(view, { task: work.task, ids: work.ids, done: doneMembers(work), except, index })
+    engine.rules.checkCluster(view, {
+      task: engine.task,
+      ids: engine.ids,
+      done: doneMembers(engine),
+      except,
+      index,
+    })
 
-/** Returns the gate before a member's change. The faults of a member do not block its own repair. */
-export const judgeBeforeChange = (work: EngineState, member: string, sick: readonly string[]) => {
-  const isRepair = work.task.members.some(({ name, wasDown }) => name === member && wasDown)
-  return judgeAllExcept(work, isRepair ? [member, ...sick] : sick)
+/** Returns the health check before a member's change. A member's own problems do not block its repair. */
+export const preChangeCheck = (engine: EngineState, member: string, unhealthy: readonly string[]) => {
+  const isRepair = engine.task.members.some(({ name, wasDown }) => name === member && wasDown)
+  return clusterCheckExcept(engine, isRepair ? [member, ...unhealthy] : unhealthy)
 }
 
 /**
  * Returns a health check of one member and its peer connections, for repeated use. The check also fails if
- * etcd is no longer `want.process` or, without that, the first process that passed. For a member in `sick`,
- * it ignores `want.process` and the connections: that member may need a restart, and a revert would only make
- * it unhealthy again.
+ * etcd's process differs from `required.process`, which defaults to the first process that passed. For a
+ * member in `unhealthy`, it ignores `required.process` and the connections: that member may need a restart,
+ * and a rollback would only make it unhealthy again.
  */
 export const steadyMemberCheck = (
-  work: EngineState,
-  want: MemberRequirements,
-  sick: readonly string[] = [],
+  engine: EngineState,
+  required: MemberRequirements,
+  unhealthy: readonly string[] = [],
 ) => {
-  let process = sick.includes(want.name) ? undefined : want.process
+  let process = unhealthy.includes(required.name) ? undefined : required.process
   return (view: ClusterView, index: string | undefined): Verdict => {
-    const verdict = work.rules.judgeMember(view, { ...want, process, index })
-    const seen = findMember(view, want.name)
+    const verdict = engine.rules.checkMember(view, { ...required, process, index })
+    const seen = findMember(view, required.name)
     if (!verdict.ok || !seen) return verdict
     process ??= { pid: seen.mainPid, restarts: seen.restarts }
-    return sick.includes(want.name) ? verdict : judgeMemberLinks(work, want.name, view)
+    return unhealthy.includes(required.name) ? verdict : checkMemberLinks(engine, required.name, view)
   }
 }
 
 /** Checks the connections from and to a member, and blames that member whichever end reports a failure. */
-const judgeMemberLinks = (work: EngineState, member: string, view: ClusterView): Verdict => {
-  const { task, ids } = work
-  const done = [...doneMembers(work), member]
-  const verdict = judgeLinks(view, { members: task.members, ids, done, except: [], of: member })
+const checkMemberLinks = (engine: EngineState, member: string, view: ClusterView): Verdict => {
+  const { task, ids } = engine
+  const done = [...doneMembers(engine), member]
+  const verdict = checkLinks(view, { members: task.members, ids, done, except: [], of: member })
   if (verdict.ok) return verdict
   return { ...verdict, reason: describeRefusal(verdict, member), member, condition: 'links up' }
 }
 
 /** Returns every member that is unhealthy in this view, whatever version it serves. */
 export const unhealthyMembers = (
-  work: EngineState,
+  engine: EngineState,
   view: ClusterView,
   index: string | undefined,
 ): Unhealthy[] =>
-  work.task.members.flatMap(({ name }) => {
-    const want = { name, clusterId: work.task.clusterId, memberId: work.ids.get(name), index }
-    const verdict = work.rules.judgeMember(view, want)
+  engine.task.members.flatMap(({ name }) => {
+    const required = { name, clusterId: engine.task.clusterId, memberId: engine.ids.get(name), index }
+    const verdict = engine.rules.checkMember(view, required)
     return verdict.ok ? [] : [{ member: name, reason: verdict.reason }]
   })
 
@@ -367,20 +381,20 @@ export const unhealthyMembers = (
  * previous phase as successful.
  */
 export const enterPhase = (
-  work: EngineState,
+  engine: EngineState,
   member: string,
   phase: RolloutPhase,
-  at = work.driver.now(),
+  at = engine.driver.now(),
 ): void => {
-  if (work.currentPhase?.member === member && work.currentPhase.phase === phase) return
-  endPhase(work, true, at)
-  work.currentPhase = { member, phase, from: at }
-  work.listener.began?.(member, phase)
+  if (engine.currentPhase?.member === member && engine.currentPhase.phase === phase) return
+  endPhase(engine, true, at)
+  engine.currentPhase = { member, phase, from: at }
+  engine.listener.began?.(member, phase)
 }
 
-export const endPhase = (work: EngineState, ok: boolean, at = work.driver.now()): void => {
-  const { currentPhase, listener } = work
-  work.currentPhase = undefined
+export const endPhase = (engine: EngineState, ok: boolean, at = engine.driver.now()): void => {
+  const { currentPhase, listener } = engine
+  engine.currentPhase = undefined
   if (!currentPhase) return
   const { member, phase, from, verdict } = currentPhase
   const summary = verdict && {
@@ -391,19 +405,21 @@ export const endPhase = (work: EngineState, ok: boolean, at = work.driver.now())
   listener.ended?.({ member, phase, from, to: at, ok, ...(summary ? { verdict: summary } : {}) })
 }
 
-export const recordVerdict = (work: EngineState, verdict: Verdict): void => {
-  if (work.currentPhase) work.currentPhase.verdict = verdict
-  work.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, work.currentPhase?.member))
+export const recordVerdict = (engine: EngineState, verdict: Verdict): void => {
+  if (engine.currentPhase) engine.currentPhase.verdict = verdict
+  engine.listener.waiting?.(verdict.ok ? '' : describeRefusal(verdict, engine.currentPhase?.member))
 }
 
 /**
  * Returns the voters that serve in this view. Removed members are excluded: they respond like voters for
  * about another second (etcd server/etcdserver/server.go, applyConfChange).
  */
-export const servingVoters = (work: EngineState, { members }: ClusterView): readonly MemberView[] => {
-  const done = doneMembers(work)
-  const away = work.task.members.filter((member) => isOutsideCluster(member, done)).map(({ name }) => name)
+export const servingVoters = (engine: EngineState, { members }: ClusterView): readonly MemberView[] => {
+  const done = doneMembers(engine)
+  const outside = engine.task.members
+    .filter((member) => isOutsideCluster(member, done))
+    .map(({ name }) => name)
   return members.filter(
-    ({ name, ready, status }) => ready && status && !status.isLearner && !away.includes(name),
+    ({ name, ready, status }) => ready && status && !status.isLearner && !outside.includes(name),
   )
 }

@@ -1,6 +1,6 @@
 "use strict";
-exports.id = 471;
-exports.ids = [471];
+exports.id = 270;
+exports.ids = [270];
 exports.modules = {
 
 /***/ 52243:
@@ -1760,7 +1760,7 @@ const lowestVersion = (texts) => {
 
 /***/ }),
 
-/***/ 84471:
+/***/ 73270:
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 // ESM COMPAT FLAG
@@ -2077,12 +2077,12 @@ var looks_secret = __webpack_require__(77190);
 var markdown = __webpack_require__(54285);
 // EXTERNAL MODULE: ./src/text.ts
 var src_text = __webpack_require__(48992);
-;// CONCATENATED MODULE: ./src/run/ending/spent-approval.ts
+;// CONCATENATED MODULE: ./src/run/ending/outdated-approval.ts
 
 
 
 const KEEPS_DIGEST = ['revert-leftovers', 'snapshot', 'staging'];
-const isApprovalSpent = (operation, { begunStages = [], roll }) => {
+const isDigestOutdated = (operation, { begunStages = [], roll }) => {
 	// The hosts record the digest of a restore, and accept it until the restore is finished.
 	if (operation === 'restore')
 		return false;
@@ -2112,7 +2112,7 @@ const adviseAfterApprovedRun = (operation, progress, { failure, commandFor }, is
 	// With `expect-plan: pull-request`, the user has no digest to give.
 	if (isFromPullRequest && failure instanceof src_failure/* Failure */.HR && failure.facts.kinds?.includes(blocked/* PLAN_NOT_APPROVED */.mB))
 		return { failure: failure.withFacts({ next: NEW_PULL_REQUEST }), commandFor };
-	if (failure === undefined || !isApprovalSpent(operation, progress))
+	if (failure === undefined || !isDigestOutdated(operation, progress))
 		return { failure, commandFor };
 	const how = isFromPullRequest ? NEW_PULL_REQUEST : (0,blocked/* planAgain */.Gj)(operation).next;
 	return {
@@ -2151,13 +2151,13 @@ const clusterNames = ({ read, cluster, file }) => {
 const describeTarget = (inputs) => {
 	const { read } = inputs;
 	const [kind, given] = [read('notify'), read('operation')];
-	const word = (0,operations/* isOperationName */.F)(given)
+	const operation = (0,operations/* isOperationName */.F)(given)
 		? (0,operations/* operationName */.Xn)((0,operations/* operationAndMode */.SQ)(given, read('restore-keys') !== ''))
 		: '';
-	const isComment = kind === 'comment' && (word === '' || (0,operations/* isPlanOnly */.Mr)(word));
+	const isComment = kind === 'comment' && (operation === '' || (0,operations/* isPlanOnly */.Mr)(operation));
 	if (read('github-token') === '' || (kind !== 'issue' && !isComment))
 		return undefined;
-	const activity = word === 'health' ? 'health check' : word || (isComment ? 'plan' : 'run');
+	const activity = operation === 'health' ? 'health check' : operation || (isComment ? 'plan' : 'run');
 	const [cluster, ...others] = clusterNames(inputs);
 	const subjects = [`${cluster} ${activity}`, ...others.map((name) => `${name} ${activity}`)];
 	return { isComment, about: { cluster, subjects } };
@@ -2192,7 +2192,7 @@ const withRetryAdvice = (inputs, problem) => {
 		markdown: `${problem.markdown.trimEnd()}\n\n${advice}`,
 	};
 };
-const notificationOf = (inputs, outcome, errorText = '') => {
+const buildNotification = (inputs, outcome, errorText = '') => {
 	const target = describeTarget(inputs);
 	if (target === undefined)
 		return undefined;
@@ -2200,21 +2200,21 @@ const notificationOf = (inputs, outcome, errorText = '') => {
 	const { failure, planDigest } = outcome;
 	if (target.isComment) {
 		const digest = (failure === undefined && planDigest) || '';
-		// The job summary advises to run `deploy`, which a merge does here.
+		// The job summary advises running `deploy`, but in a pull request the merge does that.
 		const isAppliedByMerge = outcome.operation === 'plan' && digest !== '' && (0,plan_kind/* planKind */.yM)(outcome.plan) !== 'none';
 		const hint = inputs.file && !inputs.cluster ? UNREADABLE_FILE : isAppliedByMerge ? howToApply(digest) : '';
 		// Labels for control characters take space, so they must be in place before the plan is shortened.
-		const shown = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planWord(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
+		const shown = (0,report_redact/* redactAll */.$I)({ ...outcome, operation: planOperation(outcome), ...(isAppliedByMerge && { planDigest: undefined }) }, { redact: src_text/* visible */.RK, redactName: src_text/* visible */.RK });
 		const markdown = hint + (0,report_outputs/* renderOutputs */.$)(shown)['plan-markdown'];
 		return { kind: 'comment', ...about, digest, markdown };
 	}
 	if (failure === undefined) {
-		// After a revert or a deploy from a terminal, the plan is empty, so no deploy job would close its issue.
+		// After a git revert or a deploy from a terminal, the plan is empty, so no deploy job closes its issue.
 		const isUpToDate = outcome.operation === 'plan' && outcome.plan && (0,plan_kind/* planKind */.yM)(outcome.plan) === 'none';
 		const deploys = isUpToDate ? clusterNames(inputs).map((name) => `${name} deploy`) : [];
 		return { kind: 'issue', ...about, subjects: [...about.subjects, ...deploys] };
 	}
-	// Maintenance is no recovery either, so an open issue stays open.
+	// An outage for maintenance opens no issue, and closes none.
 	if (isPlannedOutage(outcome))
 		return undefined;
 	return { kind: 'issue', ...about, problem: withRetryAdvice(inputs, describeProblem(outcome, errorText)) };
@@ -2226,7 +2226,7 @@ const isPlannedOutage = ({ verdict, cancelled }) => verdict !== undefined &&
 	hasQuorum(verdict);
 const howToApply = (digest) => `**To apply this plan,** have someone who did not push this commit approve the pull request, and merge it. The plan's digest is \`${digest}\`.\n\n`;
 const UNREADABLE_FILE = '**No plan:** the cluster file is missing or invalid. If the pull request has merge conflicts, resolve them.\n\n';
-const planWord = ({ operation }) => (0,operations/* isPlanOnly */.Mr)(operation) ? operation : 'plan';
+const planOperation = ({ operation }) => (0,operations/* isPlanOnly */.Mr)(operation) ? operation : 'plan';
 const describeProblem = (outcome, errorText) => {
 	const outputs = (0,report_outputs/* renderOutputs */.$)(outcome);
 	const findings = JSON.parse(outputs.findings);
@@ -2240,10 +2240,10 @@ const describeProblem = (outcome, errorText) => {
 		// Without findings, the cluster ID distinguishes a missed backup from an unreachable cluster.
 		fingerprint: fingerprint(labels.length > 0 ? labels : outputs['cluster-id']),
 		// In a code block, text from hosts cannot mention anyone or add Markdown.
-		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* visible */.RK)(text.join('\n')).split('\n').flatMap(fold))], MAX_ISSUE_BYTES),
+		markdown: (0,markdown/* layOut */.v8)([(0,markdown/* codeBlock */.DV)('text', (0,src_text/* visible */.RK)(text.join('\n')).split('\n').flatMap(wrapLine))], MAX_ISSUE_BYTES),
 	};
 };
-const fold = (line) => (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map((part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`);
+const wrapLine = (line) => (line.match(/.{1,100}(?: |$)|.{1,100}/gu) ?? ['']).map((part, index) => `${index === 0 ? '' : ' '.repeat('  Cause: '.length)}${part.trimEnd()}`);
 
 ;// CONCATENATED MODULE: ./src/run/forge.ts
 
@@ -2273,7 +2273,7 @@ const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 	if (inputs.read('notify') === '')
 		return;
 	try {
-		const notification = notificationOf(inputs, outcome, errorText);
+		const notification = buildNotification(inputs, outcome, errorText);
 		ci.state(port/* STATE */.c4.notification, JSON.stringify(notification ?? {}));
 		if (notification === undefined && isPlannedOutage(outcome))
 			ci.info('No issue was opened, because maintenance is in progress and the cluster has a quorum.');
@@ -2288,7 +2288,7 @@ const sendNotification = async (ci, inputs, outcome, errorText, cancel) => {
 		ci.warning(`The notification could not be sent: ${(0,src_failure/* errorSentence */.O8)(error)}`);
 	}
 };
-const failIfApprovalIsVoid = async (ci, given, { operation, plan, planDigest: digest, failure }, { signal, redact }) => {
+const failIfApprovalIsInvalid = async (ci, given, { operation, plan, planDigest: digest, failure }, { signal, redact }) => {
 	if (given.read('expect-plan') !== forge/* FROM_PULL_REQUEST */.L || !(0,operations/* isPlanOnly */.Mr)(operation) || failure !== undefined)
 		return;
 	if (plan === undefined || digest === undefined || (0,plan_kind/* planKind */.yM)(plan) === 'none')
@@ -2365,7 +2365,7 @@ const runOperation = async (job, { yes }) => {
 		doing: () => (run ? run.live.doing() || `the work ${run.progress.at}` : ''),
 	});
 	const { signal, abort } = cancellation;
-	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }));
+	const start = (inputs, log = ci) => (run = (0,run_run/* newRun */.uH)({ ci: log, inputs, environment: place, startedAt, signal, abort, keepSecret }));
 	const perform = async () => {
 		const clusterName = source.cluster?.name;
 		if ((0,port/* isInCi */._F)(process.env)) {
@@ -2505,10 +2505,10 @@ const reportResult = async (job, commandLine, result) => {
 	const { run, signal } = result;
 	const { redact } = job.keeper;
 	const { failure, commandFor } = withNextRun(job, commandLine, result);
-	const outcome = (0,run_run/* outcomeOf */.sG)({
+	const outcome = (0,run_run/* buildOutcome */.nP)({
 		run,
 		startedAt,
-		place,
+		environment: place,
 		failure,
 		cancelled: (0,cancel/* isCancelled */.mm)(signal),
 		warnings: annotations.warnings,
@@ -2527,7 +2527,7 @@ const reportResult = async (job, commandLine, result) => {
 	ci.state(port/* STATE */.c4.finished, 'true');
 	if (system === 'github') {
 		await sendNotification(ci, source, redacted, errorText, signal);
-		await failIfApprovalIsVoid(ci, source, redacted, { signal, redact });
+		await failIfApprovalIsInvalid(ci, source, redacted, { signal, redact });
 	}
 	annotations.end();
 	if (commandLine.json)
@@ -33328,7 +33328,7 @@ const snapshotsForPlan = async ({ ci, inputs: { desired }, signal, startedAt }, 
 		if (answer.status === 'rejected')
 			ci.info((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .errorSentence */ .O8)(answer.reason));
 	const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
-	// The name of a snapshot has the second in which its run started.
+	// A snapshot's name has the start time of its run, in whole seconds.
 	const isOwn = ({ takenBy, time }) => takenBy === 'deploy' && Date.parse(time) === Math.floor(startedAt.getTime() / 1000) * 1000;
 	return {
 		found: (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .ownSnapshotsNewestFirst */ .gN)(lists.flat().map((stored) => (isOwn(stored) ? { ...stored, inUse: true } : stored))),
@@ -33337,10 +33337,10 @@ const snapshotsForPlan = async ({ ci, inputs: { desired }, signal, startedAt }, 
 	};
 };
 const startSnapshotLists = ({ inputs: { desired } }, sessions) => sessions.map(async (session) => (await Promise.allSettled([storedSnapshotsOn(session, desired.snapshot.dir)]))[0]);
-const LIST_PATIENCE_MS = 2000;
+const LIST_TIMEOUT_MS = 2000;
 const findNewestSnapshot = async ({ inputs: { desired }, progress, startedAt, signal }, lists) => {
-	const patienceMs = signal.aborted ? 0 : LIST_PATIENCE_MS;
-	const answers = await Promise.all(lists.map((list) => (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(list, patienceMs)));
+	const timeoutMs = signal.aborted ? 0 : LIST_TIMEOUT_MS;
+	const answers = await Promise.all(lists.map((list) => (0,_time_abort_js__WEBPACK_IMPORTED_MODULE_4__/* .undefinedIfLate */ .Sq)(list, timeoutMs)));
 	const read = answers.flatMap((answer) => (answer?.status === 'fulfilled' ? [answer.value] : []));
 	const found = (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .newestCompleteSnapshot */ .G2)(read.flat(), progress.verdict?.clusterId ?? '', startedAt.toISOString());
 	return {
@@ -33358,8 +33358,8 @@ const findNewestSnapshot = async ({ inputs: { desired }, progress, startedAt, si
 			: null,
 	};
 };
-const collectSnapshots = async ({ ci, inputs: { desired }, progress, signal }, asked) => {
-	const answers = await Promise.all(asked);
+const collectSnapshots = async ({ ci, inputs: { desired }, progress, signal }, pending) => {
+	const answers = await Promise.all(pending);
 	signal.throwIfAborted();
 	const lists = answers.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
 	for (const answer of answers) {
@@ -33377,7 +33377,7 @@ const checkSnapshotAge = async (run, lists) => {
 	const { maxSnapshotAgeMs: maxAgeMs, snapshot } = run.inputs.desired;
 	if (maxAgeMs === undefined)
 		return;
-	await run.part('Check the age of the snapshots', async () => {
+	await run.group('Check the age of the snapshots', async () => {
 		const now = run.startedAt.toISOString();
 		const wanted = { clusterId: run.progress.verdict?.clusterId ?? '', dir: snapshot.dir, maxAgeMs, now };
 		const newest = (0,_plan_restore_choose_snapshot_js__WEBPACK_IMPORTED_MODULE_3__/* .requireRecentSnapshot */ .tB)(await collectSnapshots(run, lists), wanted);
@@ -33426,7 +33426,7 @@ var findings = __webpack_require__(77913);
 
 
 const commonNameInPem = (pem) => (0,peer_names/* commonNameIn */.cp)((0,certificate/* readCertificate */.w$)(pem)?.subject ?? []);
-const namesakesOn = async (site, clients) => {
+const clientsNamedLikeMember = async (site, clients) => {
 	const found = site.discovery?.pems.certificate;
 	if (found !== undefined && (0,peer_names/* clientsNamed */.wV)(clients, [commonNameInPem(found)]).length === 0)
 		return [];
@@ -33438,10 +33438,10 @@ const namesakesOn = async (site, clients) => {
 		isLimited: (0,peer_names/* admitsNameExplicitly */.Nd)(allowed, name),
 	}));
 };
-const judgeClientNames = async (desired, sites) => {
+const checkClientNames = async (desired, sites) => {
 	const { clients = [] } = desired.certificates;
-	const namesakes = (await Promise.all(sites.map((site) => namesakesOn(site, clients)))).flat();
-	const refused = namesakes.find(({ isLimited }) => isLimited);
+	const namedLikeMembers = (await Promise.all(sites.map((site) => clientsNamedLikeMember(site, clients)))).flat();
+	const refused = namedLikeMembers.find(({ isLimited }) => isLimited);
 	if (refused) {
 		throw new failure/* Failure */.HR({
 			what: 'cannot issue a client certificate',
@@ -33453,7 +33453,7 @@ const judgeClientNames = async (desired, sites) => {
 	}
 	const nameless = clients.filter(({ usesPassword }) => usesPassword).map(({ name }) => name);
 	return [
-		...[...new Set(namesakes.map(({ name }) => name))].map((name) => `${name} is the common name of the members' certificates, so etcd cannot tell that client from a member; give it another name in client-certificates`),
+		...[...new Set(namedLikeMembers.map(({ name }) => name))].map((name) => `${name} is the common name of the members' certificates, so etcd cannot tell that client from a member; give it another name in client-certificates`),
 		// Without `etcd-user`, enabling authentication later makes the members' name a user.
 		...(0,findings/* when */.z)(nameless.length > 0 && desired.etcdUser === undefined && !(0,flags/* gatewayIsOff */.Im)(desired), `a certificate without a name (CN), like that of ${nameless.join(', ')}, can act under the members' name at etcd's JSON gateway without any password; with authentication on, give this action etcd-user and etcd-password, so that this name need not be a user (docs/authentication.md)`),
 	];
@@ -33475,10 +33475,10 @@ const issueClientCertificates = async (run, sites) => {
 	const { clients = [], caPem } = run.inputs.desired.certificates;
 	if (clients.length === 0)
 		return;
-	await run.part('Issue client certificates', async () => {
+	await run.group('Issue client certificates', async () => {
 		const [memberCas, warnings] = await Promise.all([
 			(0,client_tls/* readMemberCas */.w3)(sites),
-			judgeClientNames(run.inputs.desired, sites),
+			checkClientNames(run.inputs.desired, sites),
 		]);
 		const trusted = [caPem, ...(0,trust/* otherCasInAll */.o$)(memberCas, caPem).map(({ pem }) => pem)].join('');
 		for (const client of clients)
@@ -33575,8 +33575,8 @@ const endpointTls = ({ desired, secrets }) => ({
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   EG: function() { return /* binding */ observedPems; },
+/* harmony export */   K2: function() { return /* binding */ recordCertificateExpiry; },
 /* harmony export */   Oq: function() { return /* binding */ readMemberPems; },
-/* harmony export */   fg: function() { return /* binding */ noteCertificateDays; },
 /* harmony export */   uJ: function() { return /* binding */ warnOfClientCertificate; }
 /* harmony export */ });
 /* unused harmony export expiryWarning */
@@ -33624,7 +33624,7 @@ const observedPems = ({ files, runBy }, discovery) => {
 		...(peer && { peer: { ...peer, certificate: files.peerCertificate?.text || peer.certificate } }),
 	};
 };
-const noteCertificateDays = (run, pems) => {
+const recordCertificateExpiry = (run, pems) => {
 	const days = (0,_health_certificate_expiry_js__WEBPACK_IMPORTED_MODULE_1__/* .certificateDaysLeft */ .oe)(pems, run.startedAt);
 	if (days === undefined)
 		return;
@@ -33718,8 +33718,8 @@ const issuePair = async (run, { holder, request }) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
+/* harmony export */   O0: function() { return /* binding */ SHUTDOWN_MS; },
 /* harmony export */   RQ: function() { return /* binding */ watchSignals; },
-/* harmony export */   Ym: function() { return /* binding */ WIND_UP_MS; },
 /* harmony export */   hI: function() { return /* binding */ abortedRunFailure; },
 /* harmony export */   mm: function() { return /* binding */ isCancelled; }
 /* harmony export */ });
@@ -33729,11 +33729,11 @@ const issuePair = async (run, { holder, request }) => {
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(1633);
 
 
-const WIND_UP_MS = 6000;
-const WIND_UP_UNHURRIED_MS = 60_000;
+const SHUTDOWN_MS = 6000;
+const SELF_ABORT_SHUTDOWN_MS = 60_000;
 const REMINDER_MS = 15_000;
 const PRESS_AGAIN = 'Press Ctrl-C again to exit now.';
-const EXIT_AT_ONCE = 130;
+const SIGINT_EXIT_STATUS = 130;
 const MAX_LISTENERS = 100;
 class Cancelled extends _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR {
 	constructor(why) {
@@ -33743,7 +33743,7 @@ class Cancelled extends _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .
 class CancelledAtTerminal extends Cancelled {
 	isPatient = true;
 }
-const watchSignals = (source, { say, doing, windUpMs = WIND_UP_MS, isAtTerminal, beforeExit }) => {
+const watchSignals = (source, { say, doing, windUpMs = SHUTDOWN_MS, isAtTerminal, beforeExit }) => {
 	const controller = new AbortController();
 	(0,node_events__WEBPACK_IMPORTED_MODULE_0__.setMaxListeners)(MAX_LISTENERS, controller.signal);
 	let signalled = false;
@@ -33757,7 +33757,7 @@ const watchSignals = (source, { say, doing, windUpMs = WIND_UP_MS, isAtTerminal,
 			say(`${name}: stopping now. Host locks are released with the connections, at most a minute after the network is lost; a member whose ` +
 				`change was not confirmed is rolled back by its own host, which also finishes or undoes a move of data. Then ${_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RUN_AGAIN */ .Bs}.`);
 			beforeExit?.();
-			source.exit(EXIT_AT_ONCE);
+			source.exit(SIGINT_EXIT_STATUS);
 			return;
 		}
 		signalled = true;
@@ -33782,7 +33782,7 @@ const watchSignals = (source, { say, doing, windUpMs = WIND_UP_MS, isAtTerminal,
 			if (controller.signal.aborted)
 				return;
 			say(`${reason.message} Work in progress is finished or rolled back, and nothing new is started.`);
-			timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(WIND_UP_UNHURRIED_MS, doing())), WIND_UP_UNHURRIED_MS);
+			timer = setTimeout(() => rejectOverdue(shutdownTimeoutFailure(SELF_ABORT_SHUTDOWN_MS, doing())), SELF_ABORT_SHUTDOWN_MS);
 			controller.abort(reason);
 		},
 		stop: () => {
@@ -33799,31 +33799,34 @@ const shutdownTimeoutFailure = (windUpMs, doing) => new _failure_js__WEBPACK_IMP
 		'confirmed is rolled back by its own host, which also finishes or undoes a move of data',
 });
 const abortedRunFailure = (signal, error, progress) => {
-	const { facts: ended } = abortReason(signal);
-	const why = ended.why === undefined ? '' : `${ended.why}, `;
+	const { facts: abort } = abortReason(signal);
+	const why = abort.why === undefined ? '' : `${abort.why}, `;
 	const facts = error instanceof _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR ? error.facts : undefined;
-	const isOnlyTheAbort = facts?.what === ended.what || (error instanceof Error && error.name === 'AbortError');
-	// Running a restore again is only one of its ways on.
+	const isOnlyTheAbort = facts?.what === abort.what || (error instanceof Error && error.name === 'AbortError');
+	// An unfinished restore has its own advice, because running it again is only one of the options.
 	const isRestore = facts?.kinds?.includes('restore-unfinished');
-	const untouched = progress?.changed ? undefined : _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .NOTHING_CHANGED */ .Dh.state;
+	const unchangedState = progress?.changed ? undefined : _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .NOTHING_CHANGED */ .Dh.state;
 	const at = `${why}${progress?.at ?? 'before it began'}`;
 	if (!isOnlyTheAbort && !isCancelled(signal) && facts?.fixFirst !== undefined && !facts.each && !isRestore)
-		return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({ ...asOneProblem({ ...ended, why: at, state: untouched }, facts), cause: error });
+		return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
+			...mergeAbortAndFailure({ ...abort, why: at, state: unchangedState }, facts),
+			cause: error,
+		});
 	const each = isOnlyTheAbort ? [] : (facts?.each ?? [error instanceof Error ? error.message : String(error)]);
-	const known = isOnlyTheAbort || facts?.each ? facts?.state : undefined;
+	const knownState = isOnlyTheAbort || facts?.each ? facts?.state : undefined;
 	return new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-		what: ended.what,
-		where: ended.where,
+		what: abort.what,
+		where: abort.where,
 		why: at,
-		state: known ?? untouched,
-		...((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .stepIn */ .eC)(facts && isRestore ? facts : ended) ?? _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RESUME */ .IY),
+		state: knownState ?? unchangedState,
+		...((0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .stepIn */ .eC)(facts && isRestore ? facts : abort) ?? _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .RESUME */ .IY),
 		each,
 		kinds: facts?.kinds,
 		advice: facts?.advice,
 		cause: error,
 	});
 };
-const asOneProblem = (abort, work) => {
+const mergeAbortAndFailure = (abort, work) => {
 	const whys = [abort.why, (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .failureHead */ .FT)({ ...work, state: undefined })];
 	const causes = whys.map((text) => ({ text }));
 	const { state = abort.state, kinds, advice, fixFirst } = work;
@@ -33841,7 +33844,7 @@ const abortReason = ({ reason }) => reason instanceof _failure_js__WEBPACK_IMPOR
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   $e: function() { return /* binding */ removeStaleRunnerFiles; },
-/* harmony export */   dc: function() { return /* binding */ PUBLIC_FOLDER; }
+/* harmony export */   ZU: function() { return /* binding */ PUBLIC_DIR_PREFIX; }
 /* harmony export */ });
 /* unused harmony export cleanUpAfterMainStep */
 /* harmony import */ var node_fs_promises__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(51455);
@@ -33855,7 +33858,7 @@ const abortReason = ({ reason }) => reason instanceof _failure_js__WEBPACK_IMPOR
 
 
 
-const PUBLIC_FOLDER = 'etcd-deploy-public-';
+const PUBLIC_DIR_PREFIX = 'etcd-deploy-public-';
 const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, finished }) => {
 	if (!finished) {
 		ci.warning(`The run was killed ${at || 'before it began'}, before it could report its progress. Its host locks are released with its ` +
@@ -33864,21 +33867,21 @@ const cleanUpAfterMainStep = async (ci, { cacheDir, tempDir }, { at, partial, fi
 	}
 	const removed = [
 		...(await removeUnfinishedCacheFiles(cacheDir, partial)),
-		...(await removePublicFolders(tempDir)),
+		...(await removePublicDirs(tempDir)),
 	];
 	ci.info(removed.length === 0 ? 'Nothing was left on this machine.' : `Removed ${removed.join(', ')}.`);
 };
-const removePublicFolders = async (tempDir) => {
-	const left = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_FOLDER));
-	for (const name of left)
+const removePublicDirs = async (tempDir) => {
+	const names = (await readdir(tempDir).catch(() => [])).filter((name) => name.startsWith(PUBLIC_DIR_PREFIX));
+	for (const name of names)
 		await rm(join(tempDir, name), { recursive: true, force: true });
-	return left;
+	return names;
 };
 const STALE_MS = 24 * 3_600_000;
 const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 	const kinds = [
 		{ folder: cacheDir, prefix: _runner_archive_js__WEBPACK_IMPORTED_MODULE_3__/* .PARTIALS */ .tf },
-		{ folder: tempDir, prefix: PUBLIC_FOLDER },
+		{ folder: tempDir, prefix: PUBLIC_DIR_PREFIX },
 	];
 	for (const { folder, prefix } of kinds) {
 		const names = (await (0,node_fs_promises__WEBPACK_IMPORTED_MODULE_0__.readdir)(folder).catch(() => [])).filter((name) => name.startsWith(prefix));
@@ -33904,8 +33907,8 @@ const removeStaleRunnerFiles = async ({ cacheDir, tempDir }, now) => {
 /* harmony import */ var _plan_stage_js__WEBPACK_IMPORTED_MODULE_2__ = __webpack_require__(74445);
 /* harmony import */ var _report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(20973);
 /*
- * A check that fails knows that it has changed nothing, but not what the run did before it. So the claim that
- * no host was changed is verified here, against the record that also sets the output `changed`.
+ * A failing check reports that nothing was changed, because it does not know what the run did before it. This
+ * file corrects that claim from the record that also sets the output `changed`.
  */
 
 
@@ -33921,14 +33924,14 @@ const withChangesOfRun = (error, { begunStages = [], undone = [] }) => {
 	return error.withFacts({ state: `${before}${changes}; nothing else was changed${after}` });
 };
 const describeChanges = (stages, undone) => {
-	const left = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
-	const settled = (verb, members) => members.length === 0
+	const unconfirmed = (0,_plan_stage_js__WEBPACK_IMPORTED_MODULE_2__/* .membersIn */ .Jp)(stages, 'revert-leftovers');
+	const describe = (verb, members) => members.length === 0
 		? []
 		: [`this run ${verb} the change that an earlier run left unconfirmed on ${members.join(', ')}`];
 	const { changes } = (0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .foldHousekeeping */ .Fk)((0,_report_plan_steps_js__WEBPACK_IMPORTED_MODULE_1__/* .stageLines */ .io)(stages.filter(({ kind }) => kind !== 'revert-leftovers')));
 	return [
-		...settled('confirmed', [...new Set(left)].filter((member) => !undone.includes(member))),
-		...settled('rolled back', undone),
+		...describe('confirmed', [...new Set(unconfirmed)].filter((member) => !undone.includes(member))),
+		...describe('rolled back', undone),
 		...(changes.length === 0
 			? []
 			: [`this run has applied: ${changes.map(({ title }) => title).join(', ')}`]),
@@ -33959,7 +33962,7 @@ const describeChanges = (stages, undone) => {
 /* harmony import */ var _host_service_js__WEBPACK_IMPORTED_MODULE_6__ = __webpack_require__(39609);
 /* harmony import */ var _host_site_js__WEBPACK_IMPORTED_MODULE_7__ = __webpack_require__(37451);
 /* harmony import */ var _report_annotations_js__WEBPACK_IMPORTED_MODULE_8__ = __webpack_require__(856);
-// A failure says why etcd exited. The reason comes from the journal of the last start, which is found by
+// Adds to a failure why etcd exited. The reason comes from the journal of the last start, which is found by
 // systemd's invocation ID and parsed by etcd/exit-reason.ts.
 
 
@@ -33983,7 +33986,7 @@ const whyServiceIsDown = async (site) => {
 	const state = await (0,_host_service_js__WEBPACK_IMPORTED_MODULE_6__/* .serviceState */ .Lj)(site);
 	if (state.activeState === 'active')
 		return undefined;
-	// A deploy does not start a container, so it gets none of the kinds that advise one.
+	// A deploy does not start containers, so a container is always `other`, which does not advise a deploy.
 	if (discovery && discovery.serviceName === undefined) {
 		const why = discovery.owner
 			? `${discovery.owner} on ${member} is stopped`
@@ -34042,22 +34045,22 @@ const withFailureExplained = async (run, sites, work) => {
 		const site = sites.find((candidate) => candidate.member === culprit);
 		const { kind, journal } = down.find((one) => one.member === culprit) ?? {};
 		// The journal of a clean stop explains nothing, and would push the results off a terminal's screen.
-		const isNoise = kind === 'stopped' && run.place.isAtTerminal;
+		const isNoise = kind === 'stopped' && run.environment.isAtTerminal;
 		// systemd has replaced a crashed process, and the lines of the new one fill the end of the journal.
 		const wasRestarted = kind === undefined && error.facts.kinds?.includes('crashed-since-change');
 		// A container has no status or journal in systemd.
 		if (site && !isNoise && (!site.discovery || site.discovery.serviceName))
-			await run.part(`Status and journal of ${site.member}`, () => wasRestarted ? showCrash(run, site) : showService(run, site, journal));
+			await run.group(`Status and journal of ${site.member}`, () => wasRestarted ? showCrash(run, site) : showService(run, site, journal));
 		const relevant = error.facts.isDiagnosed ? down.filter((one) => one.member === member) : down;
 		throw error.withFacts(withCauses(run, error.facts, relevant));
 	}
 };
 const memberToShow = (run, member, down) => {
 	const isDown = (name) => down.some((one) => one.member === name);
-	const sick = (run.progress.verdict?.endpoints ?? [])
+	const unhealthy = (run.progress.verdict?.endpoints ?? [])
 		.filter(({ healthy }) => !healthy)
 		.map(({ name }) => name);
-	return [member, ...sick].find(isDown) ?? member;
+	return [member, ...unhealthy].find(isDown) ?? member;
 };
 const withCauses = (run, { why, causes }, down) => {
 	const refused = down.filter(({ kind }) => kind === 'refused').map(({ site }) => site);
@@ -34135,7 +34138,7 @@ const logService = (run, { member, layout: { serviceName } }, [status, journal],
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   Ex: function() { return /* binding */ untilAnyHostAnswers; },
 /* harmony export */   MK: function() { return /* binding */ closeSessions; },
-/* harmony export */   _T: function() { return /* binding */ waitingForHosts; }
+/* harmony export */   Uh: function() { return /* binding */ retryingOpener; }
 /* harmony export */ });
 /* harmony import */ var _failure_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(1633);
 /* harmony import */ var _ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__ = __webpack_require__(52335);
@@ -34152,7 +34155,7 @@ const MAX_RETRY_MS = 10_000;
 const closeSessions = async (sessions) => {
 	await Promise.all(sessions.map((session) => session.close()));
 };
-const waitingForHosts = (run, members, options, needs) => {
+const retryingOpener = (run, members, options, needs) => {
 	const end = performance.now() + run.inputs.waitForHostsMs;
 	const open = openerWithPinnedKeys(options);
 	return async () => {
@@ -34172,7 +34175,7 @@ const waitingForHosts = (run, members, options, needs) => {
 				const hasTimedOut = run.inputs.waitForHostsMs > 0 && leftMs <= 0;
 				return {
 					sessions,
-					failures: [...distinct].map((one) => (hasTimedOut ? afterWaiting(run, one) : one)),
+					failures: [...distinct].map((one) => (hasTimedOut ? withWaitTime(run, one) : one)),
 				};
 			}
 			// A host may reboot while another one is awaited, so the sessions are all opened together at the end.
@@ -34206,7 +34209,7 @@ const announceWait = ({ ci, inputs }, members, cause) => {
 	const names = members.map(({ name }) => name).join(', ');
 	ci.info(`waiting up to ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(inputs.waitForHostsMs)} for ${names}: ${(0,_failure_js__WEBPACK_IMPORTED_MODULE_0__/* .errorClause */ .Y7)(cause)}`);
 };
-const afterWaiting = ({ inputs }, failure) => failure instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR && (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeBooting */ .rB)(failure)
+const withWaitTime = ({ inputs }, failure) => failure instanceof _failure_js__WEBPACK_IMPORTED_MODULE_0__/* .Failure */ .HR && (0,_ssh_connect_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .mayBeBooting */ .rB)(failure)
 	? failure.withFacts({
 		what: `${failure.facts.what} after waiting ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatAge */ .nV)(inputs.waitForHostsMs)} (wait-for-hosts)`,
 	})
@@ -34243,7 +34246,7 @@ const untilAnyHostAnswers = async (run, open) => {
 // EXPORTS
 __webpack_require__.d(__webpack_exports__, {
   XH: function() { return /* binding */ assessHealth; },
-  zf: function() { return /* binding */ gateOnHealth; }
+  FE: function() { return /* binding */ requireHealthy; }
 });
 
 // UNUSED EXPORTS: releaseNotes, verdictWarnings
@@ -34352,10 +34355,10 @@ const assessHealth = async (run, collector) => {
 	let first;
 	let last;
 	let isStopped = false;
-	const waited = await (0,probe/* waitHealthy */.hq)({
+	const probeVerdict = await (0,probe/* waitHealthy */.hq)({
 		observe: async () => {
 			const began = performance.now();
-			last = await observeOnce(collector, context, first === undefined);
+			last = await probeOnce(collector, context, first === undefined);
 			first ??= last;
 			attempts.push(attemptOf(began, performance.now(), last.verdict));
 			return last.verdict;
@@ -34379,13 +34382,13 @@ const assessHealth = async (run, collector) => {
 	const earlier = last.details ? undefined : await first?.details;
 	const timed = last.reads
 		? Promise.resolve(last.reads)
-		: timeReads(collector, waited).then((reads) => watchReads(collector, context, waited, reads));
+		: timeReads(collector, probeVerdict).then((reads) => watchReads(collector, context, probeVerdict, reads));
 	const [reads, details] = await (0,abort/* untilAborted */.Eu)(Promise.all([
 		timed,
 		last.details ??
-			collectDetails(collector, { verdict: waited, passedAtOnce: false, reads: timed, earlier }),
+			collectDetails(collector, { verdict: probeVerdict, passedFirstProbe: false, reads: timed, earlier }),
 	]), run.signal);
-	const members = waited.endpoints.map(({ name }, index) => {
+	const members = probeVerdict.endpoints.map(({ name }, index) => {
 		const read = details.members?.[index];
 		// The flags of a cluster that is checked through `endpoints` are unknown.
 		return {
@@ -34397,7 +34400,7 @@ const assessHealth = async (run, collector) => {
 	const verdict = withAttempts((0,health_evaluate/* evaluateHealth */.IL)(signals), attempts, run.progress.changed);
 	return { signals, verdict: (0,health_evaluate/* withChecksLeftOut */.Jj)(verdict, run.progress.leftOut), isStopped };
 };
-const observeOnce = async (collector, context, isFirst) => {
+const probeOnce = async (collector, context, isFirst) => {
 	const probed = await collector.probe();
 	const evaluate = (signals) => (0,health_evaluate/* evaluateHealth */.IL)({ ...context, ...probed, ...signals });
 	const verdict = (0,health_evaluate/* evaluateHealth */.IL)({
@@ -34409,7 +34412,7 @@ const observeOnce = async (collector, context, isFirst) => {
 		return { probed, verdict };
 	const timed = timeReads(collector, verdict);
 	const details = isFirst
-		? collectDetails(collector, { verdict, passedAtOnce: true, reads: timed })
+		? collectDetails(collector, { verdict, passedFirstProbe: true, reads: timed })
 		: undefined;
 	// After a cancel, nothing awaits the details.
 	details?.catch(() => undefined);
@@ -34424,7 +34427,7 @@ const watchReads = async (collector, { expected }, verdict, measured) => expecte
 const isAboutSpeed = ({ kind }) => ['latency', 'slow-disk', 'slow-link', 'slow-requests'].includes(kind);
 const timeReads = (collector, verdict) => collector.timeReads?.((0,read_latency/* membersToTime */._s)(verdict)) ?? Promise.resolve([]);
 const HEAD_START_MS = 60;
-const collectDetails = (collector, waited) => (0,abort/* waitAtMost */._R)(waited.reads, HEAD_START_MS).then(() => collector.details(waited));
+const collectDetails = (collector, probeResult) => (0,abort/* waitAtMost */._R)(probeResult.reads, HEAD_START_MS).then(() => collector.details(probeResult));
 const isWaitingPointless = (verdict, { expected }) => (0,advice/* cannotBeJudged */.ed)(verdict) ||
 	(expected.clusterId !== '' && verdict.clusterId !== '' && verdict.clusterId !== expected.clusterId);
 const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, from) => {
@@ -34443,7 +34446,7 @@ const ruleContext = ({ inputs: { desired, clusterName, secrets }, startedAt }, f
 		changesRelease: operations/* OPERATIONS */.xb[operation].configuresMembers,
 	};
 };
-const gateOnHealth = (run, collector) => run.part(collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint', async () => {
+const requireHealthy = (run, collector) => run.group(collector.from === 'metrics' ? 'Health of every member, by its metrics port' : 'Health of every endpoint', async () => {
 	const began = performance.now();
 	const { verdict: assessed, isStopped } = await assessHealth(run, collector);
 	const notes = [
@@ -34493,15 +34496,15 @@ const releaseNotes = ({ endpoints }, operation) => {
 
 const POLL_INTERVAL_MS = 250;
 const probeFromHosts = ({ inputs: { desired } }, sites) => {
-	const able = sites.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_0__/* .canQuery */ .Nt);
+	const usable = sites.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_0__/* .canQuery */ .Nt);
 	return {
 		endpoints: desired.members.map(({ name, clientUrl }) => {
-			const own = able.findIndex(({ member }) => member === name);
+			const own = usable.findIndex(({ member }) => member === name);
 			return { name, endpoint: clientUrl, ...(own >= 0 && { own }) };
 		}),
-		from: able.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
-		mayHaveOldEtcdctl: able.some(({ discovery }) => discovery !== undefined),
-		prefetch: (runner, commands) => (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .prefetchingEtcdctl */ .R4)(able[runner], commands),
+		from: usable.map(_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .etcdctlOn */ .z$),
+		mayHaveOldEtcdctl: usable.some(({ discovery }) => discovery !== undefined),
+		prefetch: (runner, commands) => (0,_host_etcdctl_js__WEBPACK_IMPORTED_MODULE_1__/* .prefetchingEtcdctl */ .R4)(usable[runner], commands),
 	};
 };
 const clientCollector = (run, probe, { compared, details, isStopped }) => {
@@ -34517,7 +34520,7 @@ const clientCollector = (run, probe, { compared, details, isStopped }) => {
 		details: async (waited) => {
 			const [others, data] = await Promise.all([
 				details?.(waited),
-				// Data is compared only once: waiting does not heal a difference, and hashing all keys is expensive.
+				// Data is compared only once: waiting does not fix a difference, and hashing all keys is expensive.
 				compared ??
 					waited.earlier?.data ??
 					(answers && (0,_observe_data_js__WEBPACK_IMPORTED_MODULE_2__/* .compareData */ .E5)((0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .comparableMembers */ .Y7)(answers), (0,_observe_health_probe_js__WEBPACK_IMPORTED_MODULE_3__/* .dataQueries */ .jG)(probe, answers))),
@@ -34629,7 +34632,7 @@ const probeCommitsFromRunner = async (run, etcdctl) => {
 	}));
 	await measureCommits(run, targets);
 };
-const measureCommits = (run, targets) => run.part('Commit latency of every endpoint', async () => {
+const measureCommits = (run, targets) => run.group('Commit latency of every endpoint', async () => {
 	const count = run.inputs.desired.health.commitProbe;
 	const latencies = [];
 	// Members are measured in turn, because parallel probes would slow each other down.
@@ -34682,7 +34685,7 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 	const healthyCount = `${serving} of ${endpoints.length} endpoints ${serving === endpoints.length ? 'serve reads' : 'are healthy'}`;
 	const isIncomplete = serving === endpoints.length && problems.every(({ kind }) => kind === 'status' || kind === 'unread');
 	const what = isIncomplete ? 'the health check is incomplete' : 'the cluster is not healthy';
-	const isOld = (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .worksWithOldMembers */ .l0)(verdict);
+	const hasOutdatedMembership = (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .worksWithOldMembers */ .l0)(verdict);
 	const hasWaited = desired.health.timeoutMs > 0 && elapsedMs >= desired.health.timeoutMs;
 	const causes = [
 		// A warning is not among the problems, but can be their cause.
@@ -34692,8 +34695,8 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 		...(0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .distinctProblems */ .Jk)(problems),
 	];
 	const failure = new _failure_js__WEBPACK_IMPORTED_MODULE_1__/* .Failure */ .HR({
-		// Waiting heals neither different data nor an outdated membership.
-		what: divergence === undefined && !isOld && hasWaited
+		// Waiting fixes neither diverged data nor an outdated membership.
+		what: divergence === undefined && !hasOutdatedMembership && hasWaited
 			? `${what} after ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_4__/* .formatDuration */ .a3)(desired.health.timeoutMs)} (health-timeout)`
 			: what,
 		why: causes.map(({ text }) => text).join('; '),
@@ -34701,12 +34704,12 @@ const unhealthyFailure = ({ inputs: { desired } }, verdict, elapsedMs) => {
 		hosts: namedHosts(verdict),
 		state: divergence !== undefined
 			? `${healthyCount}, each with its own copy: what a client reads depends on the member it asks`
-			: isOld
+			: hasOutdatedMembership
 				? `${healthyCount}; while members disagree on who votes, acknowledged writes can be lost`
 				: healthyCount,
 		...(0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .healthNextStep */ .wf)(verdict, { askedFrom: desired.endpoints.length > 0 ? 'runner' : 'hosts' }),
 		kinds: (0,_failure_js__WEBPACK_IMPORTED_MODULE_1__/* .kindsOf */ .tG)(problems),
-		// Naming a member adds its journal and the advice to start it.
+		// Setting `member` adds its journal and the advice to start it.
 		member: (0,_health_rules_maintenance_js__WEBPACK_IMPORTED_MODULE_3__/* .isDisruptedByRun */ .BB)(verdict) ? undefined : (0,_health_advice_js__WEBPACK_IMPORTED_MODULE_2__/* .memberToBlame */ .Rw)(verdict),
 	});
 	const [found, expected] = [verdict.clusterId, desired.health.expectClusterId];
@@ -34838,8 +34841,8 @@ const hostCollector = (run, sites, windowMs) => {
 	const finishPeerSurvey = startPeerPortSurvey(run.inputs.desired.members, sites);
 	const collector = (0,client_collector/* clientCollector */.f)(run, (0,client_collector/* probeFromHosts */.G)(run, sites), {
 		isStopped: () => (0,stopped/* isClusterStopped */.A)(run, sites),
-		details: async ({ verdict, passedAtOnce }) => {
-			if (!passedAtOnce) {
+		details: async ({ verdict, passedFirstProbe }) => {
+			if (!passedFirstProbe) {
 				running = (0,running_members/* inspectRunningMembers */.v)(run, sites);
 				finishSurvey = (0,client_port/* startClientPortSurvey */.hM)(run.inputs.desired.members, sites);
 			}
@@ -35005,15 +35008,15 @@ const LINK_WAIT_MS = 5000;
 const LINK_POLL_MS = 250;
 const withMetrics = (run, collector, request) => ({
 	...collector,
-	details: async (waited) => {
+	details: async (probeResult) => {
 		try {
 			const [details, afterProbe] = await Promise.all([
-				collector.details(waited),
-				readAfterProbe(waited, request),
+				collector.details(probeResult),
+				readAfterProbe(probeResult, request),
 			]);
 			return {
 				...details,
-				...(await collectMetrics(run, waited, details.members ?? [], request, afterProbe)),
+				...(await collectMetrics(run, probeResult, details.members ?? [], request, afterProbe)),
 			};
 		}
 		finally {
@@ -35022,21 +35025,21 @@ const withMetrics = (run, collector, request) => ({
 		}
 	},
 });
-const readAfterProbe = async ({ passedAtOnce }, { sources }) => {
+const readAfterProbe = async ({ passedFirstProbe }, { sources }) => {
 	const first = await Promise.all(sources.map((source) => source.first()));
 	const read = valuesOf(first);
-	const isFree = !read.some(({ wasReadOnHost }) => wasReadOnHost);
-	if (!passedAtOnce || !isFree || !read.some(({ text }) => (0,vital_signs/* hasHadSlowSync */.E2)(text)))
+	const isCheap = !read.some(({ wasReadOnHost }) => wasReadOnHost);
+	if (!passedFirstProbe || !isCheap || !read.some(({ text }) => (0,vital_signs/* hasHadSlowSync */.E2)(text)))
 		return [];
 	return Promise.all(sources.map(async (source, index) => (first[index].ok ? source.again() : first[index])));
 };
-const collectMetrics = async (run, { verdict, passedAtOnce, reads }, members, { sources, sites = [], windowMs }, afterProbe) => {
+const collectMetrics = async (run, { verdict, passedFirstProbe, reads }, members, { sources, sites = [], windowMs }, afterProbe) => {
 	let first = await Promise.all(sources.map((source) => source.first()));
 	const signalsUpTo = (last, roundTrips = []) => last.map((reading, index) => {
 		const signal = metricsSignal(first[index], reading, members[index]?.timeouts);
 		return withNamedRoundTrips(signal, peersInReadings(run, verdict, last), roundTrips[index]);
 	});
-	// A member that was silent and is still down would only cost another timeout.
+	// A member that did not respond and is still down would only cost another timeout.
 	const readAgain = () => Promise.all(sources.map((source, index) => !first[index].ok && verdict.endpoints[index].down ? source.first() : source.again()));
 	let [last, signals] = [first, signalsUpTo(first)];
 	const timed = await reads;
@@ -35048,7 +35051,7 @@ const collectMetrics = async (run, { verdict, passedAtOnce, reads }, members, { 
 		return tookMs >= timeouts.electionMs || readMs >= (0,diagnosis/* roundTripLimitMs */.RF)(timeouts);
 	});
 	const hasTrouble = windowMs !== undefined ||
-		!passedAtOnce ||
+		!passedFirstProbe ||
 		wasSlow ||
 		signals.some((one) => (one.ok ? isSuspicious(one.value) : one.isUnexpected));
 	const duringProbe = signalsUpTo(afterProbe);
@@ -35064,7 +35067,7 @@ const collectMetrics = async (run, { verdict, passedAtOnce, reads }, members, { 
 			first = first.map((reading, index) => (reading.ok ? reading : last[index]));
 			lengthMs = Math.max(lengthMs, elapsedMs()) + SHORT_WINDOW_MS;
 		} while (lengthMs < LONG_WINDOW_MS + SHORT_WINDOW_MS && isInconclusive(verdict, signalsUpTo(last)));
-		// These start a process on each host, and say nothing about a disk.
+		// Measuring round trips starts a process on each host, and is useless if only a disk is suspected.
 		const roundTrips = sources.map(async (source, index) => hasTrouble && last[index].ok ? source.roundTrips?.() : undefined);
 		signals = signalsUpTo(last, await Promise.all(roundTrips));
 	}
@@ -35495,6 +35498,7 @@ var weak_settings = __webpack_require__(34451);
 // EXTERNAL MODULE: ./src/run/locate/sites.ts
 var sites = __webpack_require__(33680);
 ;// CONCATENATED MODULE: ./src/run/health/running-members.ts
+// Reads the health signals that need root on each member's host: settings, certificates, journal and service.
 
 
 
@@ -35551,7 +35555,7 @@ const hostGaps = (gap) => ({
 });
 const withoutHostSignals = (reason) => hostGaps((0,signal/* expectedGap */.Jz)(reason));
 const filesOfOtherRuns = (desired, site) => ({
-	lock: (0,lock/* lockFilePath */.zq)((0,sites/* locksOf */.aZ)({ desired, sites: [site] })[0].serviceName),
+	lock: (0,lock/* lockFilePath */.zq)((0,sites/* locksToTake */.Rw)({ desired, sites: [site] })[0].serviceName),
 	turn: (0,turn_marker/* turnMarkerPath */.$O)(site.layout.serviceName, {}),
 });
 const inspectRunningMembers = async ({ inputs: { desired }, startedAt, locks }, sites) => {
@@ -35647,9 +35651,9 @@ const loadDeploy = () => Promise.all(/* import() | planner */[__webpack_require_
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   P: function() { return /* binding */ loadExecutors; }
 /* harmony export */ });
-// The bundler puts the executors into files of their own, which neither a health check nor a deploy with
-// nothing to change loads. The deploy loop calls this loader, so it cannot share a file with the loop's own.
-const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 22550));
+// The bundler puts the executors into separate files, which neither a health check nor a deploy with nothing
+// to change loads. The deploy loop calls this loader, so it cannot be in lazy.ts, which loads that loop.
+const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(255)]).then(__webpack_require__.bind(__webpack_require__, 38467));
 
 
 /***/ }),
@@ -35691,17 +35695,17 @@ const loadExecutors = () => Promise.all(/* import() | executors */[__webpack_req
 
 
 const filesMissingOnAllHosts = (layout, replies) => _units_js__WEBPACK_IMPORTED_MODULE_14__/* .NEEDED_FILES */ .Ki.filter(({ fileIn }) => replies.every(({ missing }) => missing.includes(fileIn(layout))));
-const findMembers = async (asked, sessions, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC) => {
-	const { desired: inHosts, givenPlaces: given } = asked.inputs;
-	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(inHosts.layout, unitDir);
-	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(inHosts, sessions[index]), ...reply } : []);
-	const units = await unitsIn(inHosts.layout);
-	const desired = (0,_plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withAddressesInForce */ .VH)(inHosts, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .describeOurUnit */ .Aj)(unit)])));
-	const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_11__/* .runFor */ .PJ)(asked, desired);
+const findMembers = async (initialRun, sessions, unitDir = _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .UNIT_DIR */ .vC) => {
+	const { desired: requested, givenPlaces: given } = initialRun.inputs;
+	const { dropIn } = (0,_cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .overridePaths */ .zY)(requested.layout, unitDir);
+	const unitsIn = async (layout) => (await (0,_units_js__WEBPACK_IMPORTED_MODULE_14__/* .readUnits */ .g9)(sessions, { layout }, unitDir)).flatMap((reply, index) => reply ? { member: (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(requested, sessions[index]), ...reply } : []);
+	const units = await unitsIn(requested.layout);
+	const desired = (0,_plan_unset_inputs_kept_addresses_js__WEBPACK_IMPORTED_MODULE_10__/* .withAddressesInForce */ .VH)(requested, new Map(units.map(({ member, unit }) => [member.name, (0,_plan_state_present_members_js__WEBPACK_IMPORTED_MODULE_9__/* .describeOurUnit */ .Aj)(unit)])));
+	const run = (0,_run_js__WEBPACK_IMPORTED_MODULE_11__/* .withDesired */ .Be)(initialRun, desired);
 	if (units.length === 0)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
 	const missing = filesMissingOnAllHosts(desired.layout, units);
-	// Our drop-in may start another release than the one that the unit names.
+	// Our drop-in may start a different release from the one in the unit.
 	const inUnits = units.some((reply) => !reply.missing.includes(dropIn))
 		? 'other'
 		: (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .layoutInUnits */ .dv)(desired, units);
@@ -35715,12 +35719,12 @@ const findMembers = async (asked, sessions, unitDir = _cluster_paths_js__WEBPACK
 				return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)({ ...desired, layout: tried }, sessions);
 		}
 	}
-	// People have copied the files of another tool's cluster to our names, and set the inputs for them.
+	// Some users copy etcdctl and the certificate of an adopted cluster to our file names, and set the inputs.
 	const hasCopies = inUnits === undefined && missing.length === 0;
 	const isSpelledOut = _units_js__WEBPACK_IMPORTED_MODULE_14__/* .NEEDED_FILES */ .Ki.every(({ key }) => key in given) && units.every(({ unit }) => unit !== '');
 	if (hasCopies && isSpelledOut && desired.etcd.peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll)
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
-	return run.part('Find the members', () => searchHosts(run, sessions, hasCopies));
+	return run.group('Find the members', () => searchHosts(run, sessions, hasCopies));
 };
 const mergeLayout = ({ ci, inputs: { desired, givenPlaces: given } }, inUnits, missing) => {
 	const elsewhere = missing.filter(({ key }) => inUnits[key] !== desired.layout[key]);
@@ -35755,7 +35759,7 @@ const searchHosts = async (run, sessions, hasCopies) => {
 	const unnamed = await Promise.all(sessions.map(async (session, index) => (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .makeSite */ .KK)(session, desired, await (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .discoverMember */ .An)(run, session, (0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .memberOn */ .oA)(atUrls, session), etcds[index]))));
 	if (hasCopies && model.running && !unnamed.some(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt))
 		return (0,_sites_js__WEBPACK_IMPORTED_MODULE_13__/* .locatedByInputs */ .r1)(desired, sessions);
-	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireToolkits */ .Lo)(run, unnamed);
+	(0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .requireClientTools */ .mt)(run, unnamed);
 	const members = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .withListedNames */ .aU)(atUrls.members, await requireMemberList(atUrls, unnamed.filter(_host_as_member_js__WEBPACK_IMPORTED_MODULE_5__/* .canQuery */ .Nt)));
 	const found = withDataOf((0,_search_js__WEBPACK_IMPORTED_MODULE_12__/* .withPortsOf */ .yl)({ ...desired, members }, model), model, givenPlaces.dataDir);
 	const sites = unnamed.map((site, index) => {
@@ -35810,7 +35814,7 @@ const requireMemberList = async (desired, sites) => {
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   An: function() { return /* binding */ discoverMember; },
 /* harmony export */   IZ: function() { return /* binding */ failureBeforeAnyChange; },
-/* harmony export */   Lo: function() { return /* binding */ requireToolkits; },
+/* harmony export */   mt: function() { return /* binding */ requireClientTools; },
 /* harmony export */   oA: function() { return /* binding */ memberOn; },
 /* harmony export */   r0: function() { return /* binding */ searchHost; },
 /* harmony export */   yl: function() { return /* binding */ withPortsOf; }
@@ -35853,7 +35857,7 @@ const searchHost = async (session, member, { withDestroyed = false } = {}) => {
 };
 const withPortsOf = (desired, model) => {
 	const peerPort = (0,_plan_locate_places_js__WEBPACK_IMPORTED_MODULE_8__/* .peerPortOf */ .ri)(model);
-	// The service names the lock. A container's own name changes when it is created again.
+	// The lock needs a stable name, and a container's own name changes when it is created again.
 	const serviceName = model.serviceName ?? (peerPort === _cluster_paths_js__WEBPACK_IMPORTED_MODULE_1__/* .DEFAULT_PEER_PORT */ .ll ? 'etcd' : `etcd-${peerPort}`);
 	return {
 		...desired,
@@ -35879,7 +35883,7 @@ const withSnapshotTool = async (site, { toolkit }) => {
 		? { ...toolkit, programs: { ...toolkit.programs, etcdutl: etcdctl } }
 		: `there is no etcdutl, which is needed to verify a snapshot (install it beside ${etcdctl})`;
 };
-const requireToolkits = ({ ci, inputs: { desired } }, sites) => {
+const requireClientTools = ({ ci, inputs: { desired } }, sites) => {
 	const { each, problems } = (0,_failure_js__WEBPACK_IMPORTED_MODULE_2__/* .listOfProblems */ .wV)(sites.flatMap(({ member, discovery }) => discovery?.process && typeof discovery.toolkit === 'string'
 		? { where: member, what: discovery.toolkit }
 		: []));
@@ -35900,7 +35904,7 @@ const requireToolkits = ({ ci, inputs: { desired } }, sites) => {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
 /* harmony export */   KK: function() { return /* binding */ makeSite; },
-/* harmony export */   aZ: function() { return /* binding */ locksOf; },
+/* harmony export */   Rw: function() { return /* binding */ locksToTake; },
 /* harmony export */   nl: function() { return /* binding */ makeSites; },
 /* harmony export */   oX: function() { return /* binding */ withEtcdLogin; },
 /* harmony export */   ok: function() { return /* binding */ overSessions; },
@@ -35974,7 +35978,7 @@ const sitesForStep = (sites, { target, stages, observed }) => sites.map((site) =
 	const isSetUp = Object.hasOwn(target.layouts ?? {}, name) && (0,_host_as_member_js__WEBPACK_IMPORTED_MODULE_1__/* .toolkitOf */ .IR)(site) === undefined;
 	return makeSite(site, target, (isSetUp && (0,_plan_locate_adopted_layout_js__WEBPACK_IMPORTED_MODULE_2__/* .discoveryFromLayout */ .xP)((0,_cluster_desired_js__WEBPACK_IMPORTED_MODULE_4__/* .layoutOf */ .aH)(target, { name }))) || site.discovery);
 });
-const locksOf = ({ desired: { layout, ownLayout }, sites }) => sites.flatMap((session) => {
+const locksToTake = ({ desired: { layout, ownLayout }, sites }) => sites.flatMap((session) => {
 	const names = [session.discovery?.serviceName ?? layout.serviceName, ownLayout ? layout.serviceName : []];
 	return [...new Set(names.flat())].map((serviceName) => ({ session, serviceName }));
 });
@@ -36062,13 +36066,13 @@ var client_files = __webpack_require__(85904);
 
 
 
-const readClientAccess = async ({ certificates: { clients = [] } }, ask, readAuthConfigs) => {
+const readClientAccess = async ({ certificates: { clients = [] } }, runCalls, readAuthConfigs) => {
 	try {
-		if (clients.length === 0 || !(await (0,observe_users/* queryIsEnabled */.Q$)(ask)))
+		if (clients.length === 0 || !(await (0,observe_users/* queryIsEnabled */.Q$)(runCalls)))
 			return undefined;
 		const authConfigs = await readAuthConfigs();
 		const names = [...authConfigs.map(({ gatewayUser }) => gatewayUser), ...clients.map(({ name }) => name)];
-		const accounts = await (0,observe_users/* queryAccounts */.bY)(ask, [...new Set(names)].filter(Boolean));
+		const accounts = await (0,observe_users/* queryAccounts */.bY)(runCalls, [...new Set(names)].filter(Boolean));
 		const seen = { ...accounts, isOn: true, roles: [], withOtherPair: [] };
 		return { authConfigs, seen, willBeOn: true, changes: [] };
 	}
@@ -36091,11 +36095,11 @@ const startClientAccess = ({ inputs: { desired } }, sites) => {
 };
 const clientAccessFromRunner = ({ inputs: { desired } }, { etcdctl, etcdctlAs, served }) => {
 	const access = { endpoint: desired.endpoints.join() };
-	const ask = (calls) => Promise.all(calls.map(({ words, login }) => {
+	const runCalls = (calls) => Promise.all(calls.map(({ words, login }) => {
 		const { argv, timeoutMs } = (0,api_etcdctl/* etcdctlCall */.wd)(access, words);
 		return (login ? etcdctlAs(login) : etcdctl)(argv, timeoutMs);
 	}));
-	return readClientAccess(desired, ask, async () => (await served).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,auth_access/* commonNameOf */.K)(certificate))));
+	return readClientAccess(desired, runCalls, async () => (await served).map(({ certificate }, at) => (0,client_auth/* authConfigOfRunningMember */.nh)(desired.endpoints[at], (0,auth_access/* commonNameOf */.K)(certificate))));
 };
 const issueCheckedCertificates = async (run, sites, access) => {
 	for (const warning of requireSafeAccess(run.inputs.desired, access))
@@ -36183,16 +36187,16 @@ var maintenance = __webpack_require__(35177);
 
 
 
-const withLostQuorumAdvice = async (run, sites, judge) => {
+const withLostQuorumAdvice = async (run, sites, check) => {
 	try {
-		await judge();
+		await check();
 	}
 	catch (error) {
 		const { verdict } = run.progress;
 		const serves = !verdict || (0,health_advice/* cannotBeJudged */.ed)(verdict) || verdict.endpoints.some(({ healthy }) => healthy);
 		if (run.signal.aborted || !(error instanceof failure/* Failure */.HR) || serves || (0,maintenance/* isDisruptedByRun */.BB)(verdict))
 			throw error;
-		// The advice needs the members' data, which is not read at found places.
+		// The advice needs the members' data, which is not read at the paths that a search has found.
 		if (sites.some(({ discovery }) => discovery))
 			throw error;
 		const { lostQuorumAdvice } = await Promise.all(/* import() | planner */[__webpack_require__.e(76), __webpack_require__.e(869), __webpack_require__.e(537)]).then(__webpack_require__.bind(__webpack_require__, 39998));
@@ -36231,19 +36235,19 @@ var stopped = __webpack_require__(29509);
 
 const LOGIN_WAIT_MS = 5000;
 const reconnectingCollector = (run, first) => {
-	const { asked, logins } = first;
-	const { members } = asked.inputs.desired;
-	const late = [];
+	const { initialRun, logins } = first;
+	const { members } = initialRun.inputs.desired;
+	const lateSessions = [];
 	const pending = new Map();
 	const rejected = new Set(members.filter(({ name }) => logins.failures.has(name) && !(0,connect_failure/* isTransient */.dg)(logins.failures.get(name))));
 	let { sites } = first;
 	let collector = (0,host_collector/* hostCollector */.k)(run, sites);
-	let [located, isClosed] = [0, false];
-	const sessionOf = ({ name }) => [...logins.sessions, ...late].find(({ member }) => member === name);
+	let [locatedCount, isClosed] = [0, false];
+	const sessionOf = ({ name }) => [...logins.sessions, ...lateSessions].find(({ member }) => member === name);
 	const connect = async (member, { name, health, askedBy }) => {
 		const site = sites.find((one) => one.member === name);
 		if (site) {
-			// Only a failed command tells a lost connection from a host that merely cannot query etcd.
+			// Only a failed command distinguishes a lost connection from a host that merely cannot query etcd.
 			if ((0,as_member/* canQuery */.Nt)(site) && (!health.ok || askedBy !== undefined))
 				await (0,service/* serviceState */.Lj)(site).catch(() => site.reconnect?.());
 		}
@@ -36252,7 +36256,7 @@ const reconnectingCollector = (run, first) => {
 			if (isClosed)
 				await session.close();
 			else
-				late.push(...(0,locate_sites/* withEtcdLogin */.oX)([(0,wrappers/* withCancellation */.a)(session, run.signal)], run.inputs));
+				lateSessions.push(...(0,locate_sites/* withEtcdLogin */.oX)([(0,wrappers/* withCancellation */.a)(session, run.signal)], run.inputs));
 		}
 	};
 	const connectOnce = (answer, index) => {
@@ -36264,10 +36268,10 @@ const reconnectingCollector = (run, first) => {
 		return pending.get(member);
 	};
 	const includeLateHosts = async () => {
-		located = late.length;
+		locatedCount = lateSessions.length;
 		const sessions = members.flatMap((member) => sessionOf(member) ?? []).filter((one) => !one.whyNotRoot);
 		// The check goes on with the hosts that it has if the new ones cannot be used.
-		const found = await (0,for_queries/* findMembers */.h)(asked, sessions).catch(() => undefined);
+		const found = await (0,for_queries/* findMembers */.h)(initialRun, sessions).catch(() => undefined);
 		const names = run.inputs.desired.members.map(({ name }) => name);
 		if (found?.sites.every(({ member }) => names.includes(member)))
 			collector = (0,host_collector/* hostCollector */.k)(run, (sites = found.sites));
@@ -36276,7 +36280,7 @@ const reconnectingCollector = (run, first) => {
 		from: collector.from,
 		everyMs: collector.everyMs,
 		probe: async () => {
-			if (late.length > located)
+			if (lateSessions.length > locatedCount)
 				await includeLateHosts();
 			const probed = await collector.probe();
 			const answers = run.inputs.desired.health.timeoutMs > 0 ? (probed.answers?.endpoints ?? []) : [];
@@ -36287,7 +36291,7 @@ const reconnectingCollector = (run, first) => {
 				return probed;
 			// This may be the last probe, and a host may have booted during it. An older attempt can still fail.
 			await (0,abort/* waitAtMost */._R)(hasOlderAttempt ? connecting.then(connectAll) : connecting, LOGIN_WAIT_MS);
-			if (late.length === located)
+			if (lateSessions.length === locatedCount)
 				return probed;
 			await includeLateHosts();
 			return collector.probe();
@@ -36299,7 +36303,7 @@ const reconnectingCollector = (run, first) => {
 		sites: () => sites,
 		close: () => {
 			isClosed = true;
-			return (0,first_connection/* closeSessions */.MK)(late);
+			return (0,first_connection/* closeSessions */.MK)(lateSessions);
 		},
 	};
 };
@@ -36393,7 +36397,7 @@ const metricsPortCollector = (run, hosts, metricsUrl) => {
 		probe: async () => {
 			const isRetry = ports !== undefined;
 			ports = await Promise.all(members.map(async ({ name, address }, index) => {
-				// A slower login goes on, and serves a later probe.
+				// A slower login continues in the background, for a later probe.
 				if (isRetry)
 					await (0,abort/* waitAtMost */._R)(hosts[index].reconnect(), api_etcdctl/* COMMAND_TIMEOUT_MS */.Pg);
 				const answers = await (0,self_report/* askMemberItself */.ry)(sources[index].ask, api_etcdctl/* COMMAND_TIMEOUT_MS */.Pg);
@@ -36434,19 +36438,19 @@ const healthWithoutRoot = async (run, logins) => {
 			what: (0,failure/* failureText */.kY)({ ...whyNotRoot.facts, where: undefined }),
 		}
 		: []));
-	requireNoNeedOfRoot(run, sites, refusals);
+	requireCheckableWithoutRoot(run, sites, refusals);
 	for (const { member, whyNotRoot } of sessions)
 		run.ci.info(`${member}: ${whyNotRoot?.facts.what}, so only its metrics port is queried`);
 	const hosts = desired.members.map((member) => hostRoute(member, logins));
 	const collector = metricsPortCollector(run, hosts, metricsUrl);
 	run.progress.readings = { from: 'metrics', members: [] };
 	try {
-		await (0,check/* gateOnHealth */.zf)(run, collector);
+		await (0,check/* requireHealthy */.FE)(run, collector);
 	}
 	catch (error) {
 		const { verdict } = run.progress;
 		throw verdict && error instanceof failure/* Failure */.HR
-			? failureByMetrics(error, verdict, { metricsUrl, refusals })
+			? rewordForMetricsCheck(error, verdict, { metricsUrl, refusals })
 			: error;
 	}
 	finally {
@@ -36455,13 +36459,13 @@ const healthWithoutRoot = async (run, logins) => {
 	}
 	await issueCheckedCertificates(run, [], { unread: 'the SSH user cannot become root' });
 };
-const notAsked = ({ endpoints }) => endpoints.filter(({ error }) => (0,metrics_port/* isUnasked */.G7)(error));
+const unqueriedEndpoints = ({ endpoints }) => endpoints.filter(({ error }) => (0,metrics_port/* isUnasked */.G7)(error));
 const namedMetricsUrl = ({ etcd }) => {
 	const ports = (0,flags/* metricsPorts */.iV)(etcd);
 	const [port] = (etcd.metricsUrls ?? []).flatMap((url) => ports.filter((one) => (0,flags/* coversLoopback */.W4)(url, one)));
 	return port === undefined ? undefined : (0,flags/* metricsUrlAt */.u7)(port);
 };
-const requireNoNeedOfRoot = ({ inputs: { desired } }, sites, refusals) => {
+const requireCheckableWithoutRoot = ({ inputs: { desired } }, sites, refusals) => {
 	const { health, maxSnapshotAgeMs, etcd } = desired;
 	const inputs = Object.entries({
 		'commit-probe': health.commitProbe > 0,
@@ -36493,14 +36497,14 @@ const requireNoNeedOfRoot = ({ inputs: { desired } }, sites, refusals) => {
 		kinds: ['needs-root'],
 	});
 };
-const failureByMetrics = (failure, verdict, { metricsUrl, refusals }) => {
-	const unasked = notAsked(verdict);
+const rewordForMetricsCheck = (failure, verdict, { metricsUrl, refusals }) => {
+	const unqueried = unqueriedEndpoints(verdict);
 	const { host } = new URL(metricsUrl);
-	if (unasked.some(({ error }) => error !== metrics_port/* NO_LISTENER */.bI)) {
-		const isForbidden = unasked.some(({ error }) => error === metrics_port/* NO_FORWARDING */.WM);
+	if (unqueried.some(({ error }) => error !== metrics_port/* NO_LISTENER */.bI)) {
+		const isForbidden = unqueried.some(({ error }) => error === metrics_port/* NO_FORWARDING */.WM);
 		return failure.withFacts({
 			what: 'the health of the cluster cannot be checked',
-			state: `${verdict.endpoints.length - unasked.length} of ${verdict.endpoints.length} members could be queried`,
+			state: `${verdict.endpoints.length - unqueried.length} of ${verdict.endpoints.length} members could be queried`,
 			next: isForbidden
 				? `let the login forward to ${host} (AllowTcpForwarding and PermitOpen in sshd_config, port-forwarding and permitopen="${host}" in authorized_keys), or let it become root`
 				: 'check the hosts named here: without root, a member can be queried only on its own host',
@@ -36536,7 +36540,7 @@ const failureByMetrics = (failure, verdict, { metricsUrl, refusals }) => {
 
 const healthFromRunner = (run) => (0,runner_tools/* withRunnerTools */.c)(run, async (tools) => {
 	const { etcdctl, served } = tools;
-	await (0,check/* gateOnHealth */.zf)(run, endpointCollector(run, tools)).finally(async () => {
+	await (0,check/* requireHealthy */.FE)(run, endpointCollector(run, tools)).finally(async () => {
 		const members = (await served).map((pems, index) => ({
 			of: run.inputs.desired.endpoints[index],
 			certificateDaysLeft: (0,certificate_expiry/* certificateDaysLeft */.oe)([pems], run.startedAt),
@@ -36553,12 +36557,12 @@ const checkHealth = async (run) => {
 	if (run.inputs.desired.endpoints.length > 0)
 		await healthFromRunner(run);
 	else
-		await (0,sessions/* withLocatedMembers */.uA)(run, (located, sites, _, logins) => healthFromHosts(located, { asked: run, sites, logins: logins }), (logins) => healthWithoutRoot(run, logins));
+		await (0,sessions/* withLocatedMembers */.uA)(run, (located, sites, _, logins) => healthFromHosts(located, { initialRun: run, sites, logins: logins }), (logins) => healthWithoutRoot(run, logins));
 	(0,health_failure/* enforceFailOn */.M)(run);
 };
 const healthWithoutWaiting = (run) => {
 	const { desired } = run.inputs;
-	return health((0,run_run/* runFor */.PJ)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }));
+	return health((0,run_run/* withDesired */.Be)(run, { ...desired, health: { ...desired.health, timeoutMs: 0 } }));
 };
 const healthFromHosts = async (run, first) => {
 	const collector = reconnectingCollector(run, first);
@@ -36568,9 +36572,9 @@ const checkWithRoot = async (run, collector) => {
 	const sites = collector.sites();
 	const lists = (0,snapshots/* startSnapshotLists */.Al)(run, sites);
 	const clientAccess = startClientAccess(run, sites);
-	await withLostQuorumAdvice(run, sites, () => (0,check/* gateOnHealth */.zf)(run, collector).finally(async () => {
+	await withLostQuorumAdvice(run, sites, () => (0,check/* requireHealthy */.FE)(run, collector).finally(async () => {
 		const { certificates, readings: members } = await collector.running();
-		(0,expiry/* noteCertificateDays */.fg)(run, certificates);
+		(0,expiry/* recordCertificateExpiry */.K2)(run, certificates);
 		run.progress.readings = { from: 'hosts', members, snapshots: await (0,snapshots/* findNewestSnapshot */.qS)(run, lists) };
 	}));
 	await (0,commit_latency/* probeCommits */.t)(run, collector.sites(), (await collector.running()).requestMs);
@@ -36589,8 +36593,8 @@ var load_executors = __webpack_require__(27690);
 
 const lazily = (load, name) => async (run) => (await load())[name](run);
 const DEPLOY = { plan: lazily(lazy/* loadDeploy */.u, 'showDeployPlan'), do: lazily(lazy/* loadDeploy */.u, 'deploy') };
-const inBothModes = (work) => ({ plan: work, do: work });
-const WORK = {
+const inBothModes = (handler) => ({ plan: handler, do: handler });
+const HANDLERS = {
 	deploy: DEPLOY,
 	health: { do: health },
 	status: { do: healthWithoutWaiting },
@@ -36606,11 +36610,11 @@ const WORK = {
 	destroy: inBothModes(lazily(load_executors/* loadExecutors */.P, 'destroy')),
 };
 const performOperation = (run, { operation, mode }) => {
-	const modes = WORK[operation];
-	const work = modes[mode];
-	if (work === undefined)
+	const modes = HANDLERS[operation];
+	const handler = modes[mode];
+	if (handler === undefined)
 		throw new Error(`${operation} has no mode ${mode}`);
-	return work(run).catch((error) => {
+	return handler(run).catch((error) => {
 		throw (0,state_of_run/* withChangesOfRun */.G)(error, run.progress);
 	});
 };
@@ -36626,10 +36630,10 @@ const performOperation = (run, { operation, mode }) => {
 /* harmony export */ });
 /* harmony import */ var _runner_archive_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(15412);
 
-const obtainRelease = ({ inputs: { desired, secrets }, place, ci, signal }, { version, ...options }) => (0,_runner_archive_js__WEBPACK_IMPORTED_MODULE_0__/* .obtainArchive */ .CT)({
+const obtainRelease = ({ inputs: { desired, secrets }, environment, ci, signal }, { version, ...options }) => (0,_runner_archive_js__WEBPACK_IMPORTED_MODULE_0__/* .obtainArchive */ .CT)({
 	...options,
 	release: { ...desired.release, version, downloadBaseUrl: secrets.downloadBaseUrl },
-	cacheDir: place.cacheDir,
+	cacheDir: environment.cacheDir,
 	onProgress: (line) => ci.info(line),
 	warn: (message) => ci.warning(message),
 	signal,
@@ -36692,8 +36696,8 @@ const findUnfinishedRestore = async (sessions) => {
 /***/ (function(__unused_webpack_module, __webpack_exports__, __webpack_require__) {
 
 /* harmony export */ __webpack_require__.d(__webpack_exports__, {
-/* harmony export */   PJ: function() { return /* binding */ runFor; },
-/* harmony export */   sG: function() { return /* binding */ outcomeOf; },
+/* harmony export */   Be: function() { return /* binding */ withDesired; },
+/* harmony export */   nP: function() { return /* binding */ buildOutcome; },
 /* harmony export */   uH: function() { return /* binding */ newRun; }
 /* harmony export */ });
 /* harmony import */ var _ci_port_js__WEBPACK_IMPORTED_MODULE_0__ = __webpack_require__(27549);
@@ -36710,13 +36714,13 @@ const findUnfinishedRestore = async (sessions) => {
 
 const NO_RESULTS = { changed: false, commitLatencies: [] };
 const withoutRoutineLines = (ci) => ci.debugging ? ci : { ...ci, info: () => undefined, group: (_, work) => work() };
-const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }) => {
-	// `status` has its table to say what it found.
+const newRun = ({ ci: log, inputs, environment, startedAt, signal, abort, keepSecret, }) => {
+	// `status` prints only its table.
 	const ci = inputs.desired.operation === 'status' ? withoutRoutineLines(log) : log;
 	const phases = new _time_live_js__WEBPACK_IMPORTED_MODULE_4__/* .Phases */ .Vw();
 	const progress = { ...NO_RESULTS, at: 'before its first part' };
 	const live = (0,_time_live_js__WEBPACK_IMPORTED_MODULE_4__/* .makeActivityReporter */ .zm)((text, ms) => ci.progress(`${text} (${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(ms)} so far)`, ms));
-	const reach = (at) => {
+	const setPosition = (at) => {
 		progress.at = at;
 		ci.state(_ci_port_js__WEBPACK_IMPORTED_MODULE_0__/* .STATE */ .c4.at, at);
 	};
@@ -36724,7 +36728,7 @@ const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }
 		ci,
 		inputs,
 		given: inputs.desired,
-		place,
+		environment,
 		phases,
 		live,
 		startedAt,
@@ -36733,27 +36737,27 @@ const newRun = ({ ci: log, inputs, place, startedAt, signal, abort, keepSecret }
 		abort,
 		progress,
 		locks: new Set(),
-		part: async (title, work, changesHosts) => {
+		group: async (title, work, changesHosts) => {
 			signal.throwIfAborted();
-			reach(`during "${title}"`);
+			setPosition(`during "${title}"`);
 			const result = await ci.group(title, () => {
 				if (changesHosts)
 					ci.showHeading?.();
 				return phases.time(title, () => live.during(title, work), (ms) => ci.debug(`took ${(0,_time_format_js__WEBPACK_IMPORTED_MODULE_3__/* .formatDuration */ .a3)(ms)}`));
 			});
-			reach(`after "${title}"`);
+			setPosition(`after "${title}"`);
 			return result;
 		},
 	};
 };
-const runFor = (run, desired) => ({
+const withDesired = (run, desired) => ({
 	...run,
 	inputs: { ...run.inputs, desired },
 });
 const targetsOf = ({ members, endpoints }) => endpoints.length > 0
 	? endpoints.map((endpoint) => ({ name: '', endpoint }))
 	: members.map(({ name, clientUrl }) => ({ name, endpoint: clientUrl }));
-const outcomeOf = ({ run, startedAt, place, failure, cancelled, warnings, operation, clusterName, }) => ({
+const buildOutcome = ({ run, startedAt, environment, failure, cancelled, warnings, operation, clusterName, }) => ({
 	...(run?.progress ?? NO_RESULTS),
 	operation: (0,_cluster_operations_js__WEBPACK_IMPORTED_MODULE_1__/* .isOperationName */ .F)(operation) ? operation : 'deploy',
 	...(clusterName !== undefined && { clusterName }),
@@ -36767,7 +36771,7 @@ const outcomeOf = ({ run, startedAt, place, failure, cancelled, warnings, operat
 	timings: run?.phases.done ?? [],
 	warnings,
 	startedAt: startedAt.toISOString(),
-	runUrl: place.runUrl,
+	runUrl: environment.runUrl,
 });
 
 
@@ -37017,12 +37021,12 @@ var release_archive = __webpack_require__(79371);
 
 const withRunnerTools = async (run, work) => {
 	const { desired, secrets } = run.inputs;
-	const program = await findTool(run, 'etcdctl');
-	await (0,promises_.mkdir)(run.place.tempDir, { recursive: true });
-	const folder = await (0,promises_.mkdtemp)((0,external_node_path_.join)(run.place.tempDir, clean_up/* PUBLIC_FOLDER */.dc));
+	const binary = await findTool(run, 'etcdctl');
+	await (0,promises_.mkdir)(run.environment.tempDir, { recursive: true });
+	const tempDir = await (0,promises_.mkdtemp)((0,external_node_path_.join)(run.environment.tempDir, clean_up/* PUBLIC_DIR_PREFIX */.ZU));
 	try {
-		const caFile = (0,external_node_path_.join)(folder, 'ca.pem');
-		const certFile = (0,external_node_path_.join)(folder, 'client.pem');
+		const caFile = (0,external_node_path_.join)(tempDir, 'ca.pem');
+		const certFile = (0,external_node_path_.join)(tempDir, 'client.pem');
 		await (0,promises_.writeFile)(caFile, desired.certificates.caPem);
 		await (0,promises_.writeFile)(certFile, secrets.clientCert);
 		(0,expiry/* warnOfClientCertificate */.uJ)(run);
@@ -37034,22 +37038,22 @@ const withRunnerTools = async (run, work) => {
 		})));
 		const user = (0,etcd_login/* etcdLoginOf */.l)(run.inputs);
 		const clients = new Map(desired.endpoints.map((url) => [url, (0,token_client/* tokenClient */.P3)(url, client, user)]));
-		return await (0,files/* withSecretFile */.NN)(secrets.clientKey, run.place.tempDir, (keyFile) => {
+		return await (0,files/* withSecretFile */.NN)(secrets.clientKey, run.environment.tempDir, (keyFile) => {
 			const files = { ca: caFile, certificate: secrets.clientCert && certFile, key: keyFile };
-			const etcdctlAs = (login) => ([, ...words], timeoutMs) => runEtcdctlHere((0,as_member/* withClientFiles */.rv)([program, ...words], files), timeoutMs, login);
-			const attach = (words) => attachEtcdctlHere((0,as_member/* withClientFiles */.rv)([program, ...words], files), user, run.signal);
-			return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, folder, served });
-		}).finally(async () => (0,expiry/* noteCertificateDays */.fg)(run, await served));
+			const etcdctlAs = (login) => ([, ...args], timeoutMs) => runEtcdctlHere((0,as_member/* withClientFiles */.rv)([binary, ...args], files), timeoutMs, login);
+			const attach = (args) => attachEtcdctlHere((0,as_member/* withClientFiles */.rv)([binary, ...args], files), user, run.signal);
+			return work({ etcdctl: etcdctlAs(user), etcdctlAs, attach, clients, tempDir, served });
+		}).finally(async () => (0,expiry/* recordCertificateExpiry */.K2)(run, await served));
 	}
 	finally {
-		await (0,promises_.rm)(folder, { recursive: true, force: true });
+		await (0,promises_.rm)(tempDir, { recursive: true, force: true });
 	}
 };
 const findSnapshotReader = async (run) => {
-	const program = await findTool(run, (0,data/* snapshotTool */.xz)(run.inputs.desired.release.version || release/* RECOMMENDED */.Q$));
-	return ([, ...words], timeoutMs) => runEtcdctlHere([program, ...words], timeoutMs);
+	const binary = await findTool(run, (0,data/* snapshotTool */.xz)(run.inputs.desired.release.version || release/* RECOMMENDED */.Q$));
+	return ([, ...args], timeoutMs) => runEtcdctlHere([binary, ...args], timeoutMs);
 };
-const findTool = (run, tool) => run.part(`Find ${tool}`, async () => {
+const findTool = (run, tool) => run.group(`Find ${tool}`, async () => {
 	const path = process.env['PATH'];
 	await requireTools(['timeout'], path);
 	const found = await programOnPath(tool, path);
@@ -37064,7 +37068,7 @@ const findTool = (run, tool) => run.part(`Find ${tool}`, async () => {
 	run.ci.info(`${why}: using the one from etcd ${version}`);
 	const arch = (0,release/* archOfMachine */.J4)(MACHINES[process.arch] ?? process.arch, 'this machine');
 	const archive = await (0,release_archive/* obtainRelease */.v)(run, { version, arch, isForTools: true });
-	return etcdctlFromArchive(archive, run.place.cacheDir, tool);
+	return etcdctlFromArchive(archive, run.environment.cacheDir, tool);
 });
 const MACHINES = {
 	x64: 'x86_64',
@@ -37180,7 +37184,7 @@ var run_run = __webpack_require__(19240);
 const withSessions = async (run, work) => {
 	const members = (0,desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired);
 	const sessions = await connectToHosts(run, async (options) => {
-		const opened = await (0,first_connection/* waitingForHosts */._T)(run, members, options, 'all')();
+		const opened = await (0,first_connection/* retryingOpener */.Uh)(run, members, options, 'all')();
 		if (opened.failures.length === 0)
 			return opened.sessions;
 		await (0,first_connection/* closeSessions */.MK)(opened.sessions);
@@ -37211,7 +37215,7 @@ const withReachable = async (run, work, withoutRoot) => {
 	const { members, operation } = run.inputs.desired;
 	let failures = new Map();
 	const sessions = await connectToHosts(run, async (options) => {
-		const open = (0,first_connection/* waitingForHosts */._T)(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any');
+		const open = (0,first_connection/* retryingOpener */.Uh)(run, members, { ...options, mayLackRoot: withoutRoot !== undefined }, 'any');
 		const opened = await (0,first_connection/* untilAnyHostAnswers */.Ex)(run, open);
 		const missing = members.filter(({ name }) => !opened.sessions.some(({ member }) => member === name));
 		failures = new Map(missing.map(({ name }, index) => [name, opened.failures[index]]));
@@ -37235,12 +37239,12 @@ const warnOfSudoLogs = ({ ci, inputs }, sessions) => {
 		const streams = sessions.find(({ member }) => member === name)?.sudoRecords;
 		return streams ? { name, user, streams } : [];
 	});
-	for (const alike of (0,group_by/* groupBy */.$)(recording, ({ user, streams }) => [user, ...streams].join())) {
-		const { user, streams } = alike[0];
-		ci.warning((0,sudo_log/* sudoLogWarning */.Ao)(alike.map(({ name }) => name), user, streams, inputs.secrets.sudoPassword !== ''));
+	for (const hosts of (0,group_by/* groupBy */.$)(recording, ({ user, streams }) => [user, ...streams].join())) {
+		const { user, streams } = hosts[0];
+		ci.warning((0,sudo_log/* sudoLogWarning */.Ao)(hosts.map(({ name }) => name), user, streams, inputs.secrets.sudoPassword !== ''));
 	}
 };
-const connectToHosts = (run, open) => run.part(`Connect to ${(0,src_text/* count */.U9)((0,desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired).length, 'host')} over SSH`, async () => {
+const connectToHosts = (run, open) => run.group(`Connect to ${(0,src_text/* count */.U9)((0,desired/* stayingAndLeavingMembers */.KB)(run.inputs.desired).length, 'host')} over SSH`, async () => {
 	const opening = openSessionsWithDebugLog(run, open);
 	try {
 		const opened = await (0,abort/* untilAborted */.Eu)(opening, run.signal);
@@ -37285,12 +37289,12 @@ const useAndClose = async (run, opened, work) => {
 			await closing;
 	}
 };
-const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, place }) => ({
+const sshOptions = ({ ci, inputs: { desired, secrets, commands, keyring }, environment, }) => ({
 	auth: {
 		privateKey: secrets.sshPrivateKey,
 		passphrase: secrets.sshPassphrase,
 		certificate: secrets.sshCertificate,
-		agentSocket: place.agentSocket,
+		agentSocket: environment.agentSocket,
 		keyring,
 	},
 	sudoLogins: (0,sudo_password/* createSudoLogins */.o)(secrets.sudoPassword),
@@ -37330,8 +37334,8 @@ const withLocks = async (run, wanted, work) => {
 const newRunLock = (run, wanted) => {
 	const { session, serviceName } = wanted;
 	const info = {
-		run: run.place.runUrl || 'a run from a command line',
-		actor: run.place.actor,
+		run: run.environment.runUrl || 'a run from a command line',
+		actor: run.environment.actor,
 		since: run.startedAt.toISOString(),
 		operation: run.given.operation,
 	};
@@ -37369,25 +37373,27 @@ const lostLockFailure = ({ session: { member, target }, serviceName }) => new Lo
 	next: `make sure that no other run is active and that the host is reachable, then ${src_failure/* RUN_AGAIN */.Bs}`,
 	nextRun: {},
 });
-const withLocatedMembers = (asked, work, withoutRoot) => {
-	const { operation, mode } = asked.inputs.desired;
+const withLocatedMembers = (initialRun, work, withoutRoot) => {
+	const { operation, mode } = initialRun.inputs.desired;
 	const { hosts, locks } = operations/* OPERATIONS */.xb[operation];
 	const findAndWork = async (opened, openedForCleanup, logins) => {
-		const located = await (0,for_queries/* findMembers */.h)(asked, opened).catch(async (error) => {
+		const located = await (0,for_queries/* findMembers */.h)(initialRun, opened).catch(async (error) => {
 			// Any failure of `health` is explained below.
-			throw (0,operations/* isHealthCheck */.v9)(operation) ? error : await (0,unfinished/* explainUnfinishedRestore */.J)(asked, opened, error);
+			throw (0,operations/* isHealthCheck */.v9)(operation) ? error : await (0,unfinished/* explainUnfinishedRestore */.J)(initialRun, opened, error);
 		});
-		const [run, { sites }] = [(0,run_run/* runFor */.PJ)(asked, located.desired), located];
+		const [run, { sites }] = [(0,run_run/* withDesired */.Be)(initialRun, located.desired), located];
 		const doWork = () => work(run, sites, (0,locate_sites/* overSessions */.ok)(sites, openedForCleanup), logins);
 		if (mode === 'plan')
 			return doWork();
 		const explainedWork = () => (0,why_it_failed/* withFailureExplained */.jz)(run, sites, doWork);
-		return locks ? withLocks(run, (0,locate_sites/* locksOf */.aZ)(located), explainedWork) : explainedWork();
+		return locks ? withLocks(run, (0,locate_sites/* locksToTake */.Rw)(located), explainedWork) : explainedWork();
 	};
 	const explained = (opened, ...rest) => findAndWork(opened, ...rest).catch(async (error) => {
-		throw (0,operations/* isHealthCheck */.v9)(operation) ? await (0,unfinished/* explainUnfinishedRestore */.J)(asked, opened, error) : error;
+		throw (0,operations/* isHealthCheck */.v9)(operation) ? await (0,unfinished/* explainUnfinishedRestore */.J)(initialRun, opened, error) : error;
 	});
-	return hosts === 'all' ? withSessions(asked, explained) : withReachable(asked, explained, withoutRoot);
+	return hosts === 'all'
+		? withSessions(initialRun, explained)
+		: withReachable(initialRun, explained, withoutRoot);
 };
 
 
@@ -42263,4 +42269,4 @@ const wrapLine = (line, columns, breakLines) => {
 
 };
 ;
-if (globalThis.etcdDeployBuild !== 'e6850c50719624e9c69dfe94bc75a530e968214dbb9cc3473059afed2106c711') throw new Error('etcd-deploy was updated during this run; run it again');
+if (globalThis.etcdDeployBuild !== 'f8bb9d5621002e2774893652fb885b6ca31e214e652d03523cbf54b1faec4e86') throw new Error('etcd-deploy was updated during this run; run it again');

@@ -1,7 +1,9 @@
+// The write probe: writes one key in a loop during a rollout, to measure the write gaps that clients see.
+
 import { randomBytes } from 'node:crypto'
 import type { Desired } from '../cluster/desired.js'
 import { authenticationRefusal } from '../cluster/status/answers.js'
-import type { WriteGap } from '../engine/port.js'
+import type { WriteGap } from '../engine/driver.js'
 import { errorSentence, withoutStop } from '../failure.js'
 import { isLeaseGone, type LeasedWriter } from '../observe/gateway.js'
 import { waitAtMost, rejectIfLate } from '../time/abort.js'
@@ -17,8 +19,8 @@ import {
   writeGapSoFar,
 } from './write-gaps.js'
 
-/** A member that the canary can write through. */
-export interface CanaryEndpoint extends Link {
+/** A member that the write probe can write through. */
+export interface ProbeEndpoint extends Link {
   readonly member: string
   readonly writer: LeasedWriter
   close(): void
@@ -28,17 +30,17 @@ interface LeasedKeyOptions {
   /**
    * The endpoints in the order they are tried, at least one. All must use the same notation for lease IDs.
    */
-  readonly endpoints: readonly CanaryEndpoint[]
+  readonly endpoints: readonly ProbeEndpoint[]
   /** Time that one endpoint may take before the next one is tried. */
   readonly tryMs: number
   /** Lifetime of the key's lease. The lease is replaced after a third of that, never extended. */
   readonly leaseSeconds: number
-  /** Returns true once the canary has stopped, which ends all retries. */
-  readonly isOver: () => boolean
-  readonly onFailover: (next: CanaryEndpoint) => void
+  /** Returns true once the write probe has stopped, which ends all retries. */
+  readonly isStopped: () => boolean
+  readonly onFailover: (next: ProbeEndpoint) => void
 }
 
-/** The canary's key, which expires with its lease. Writes use one endpoint until it fails, then the next. */
+/** The probe's key, which expires with its lease. Writes use one endpoint until it fails, then the next. */
 class LeasedKey {
   readonly #options: LeasedKeyOptions
   readonly #key = `etcd-deploy/canary/${randomBytes(8).toString('hex')}`
@@ -77,8 +79,8 @@ class LeasedKey {
 
   /** Writes the key, and returns whether any endpoint acknowledged the write. */
   async write(): Promise<boolean> {
-    const { endpoints, tryMs, isOver } = this.#options
-    for (let tried = 0; tried < endpoints.length && !isOver(); tried++) {
+    const { endpoints, tryMs, isStopped } = this.#options
+    for (let tried = 0; tried < endpoints.length && !isStopped(); tried++) {
       try {
         await this.#put().catch(async (error: unknown) => {
           if (!isLeaseGone(error)) throw error
@@ -87,7 +89,7 @@ class LeasedKey {
         })
         return true
       } catch {
-        if (isOver()) return false
+        if (isStopped()) return false
         this.#failOver()
       }
     }
@@ -106,7 +108,7 @@ class LeasedKey {
     for (const endpoint of endpoints) endpoint.close()
   }
 
-  currentEndpoint(): CanaryEndpoint {
+  currentEndpoint(): ProbeEndpoint {
     const { endpoints } = this.#options
     return endpoints[this.#failovers % endpoints.length]!
   }
@@ -160,21 +162,21 @@ class LeasedKey {
   }
 }
 
-const EVERY_MS = 25
+const INTERVAL_MS = 25
 
 /**
- * Returns the milliseconds between two writes of the canary. With more than three members the interval grows,
- * to keep the load the same: every member stores each write. It does not grow if the inputs limit the pause
- * between writes.
+ * Returns the milliseconds between two writes of the write probe. With more than three members the interval
+ * grows, to keep the load the same: every member stores each write. It does not grow if the inputs limit the
+ * pause between writes.
  */
-export const canaryInterval = ({ members, roll }: Pick<Desired, 'members' | 'roll'>): number =>
-  roll.maxWriteGapMs === undefined ? Math.round(EVERY_MS * Math.max(1, members.length / 3)) : EVERY_MS
+export const writeProbeInterval = ({ members, roll }: Pick<Desired, 'members' | 'roll'>): number =>
+  roll.maxWriteGapMs === undefined ? Math.round(INTERVAL_MS * Math.max(1, members.length / 3)) : INTERVAL_MS
 
-export interface CanaryOptions {
+export interface WriteProbeOptions {
   /**
    * The endpoints in the order they are tried, at least one. All must use the same notation for lease IDs.
    */
-  readonly endpoints: readonly CanaryEndpoint[]
+  readonly endpoints: readonly ProbeEndpoint[]
   /** Time from the start of one write to the next, 25 by default. Shorter gaps cannot be measured. */
   readonly everyMs?: number
   /** Time that one endpoint may take before the next one is tried, 1000 by default. */
@@ -183,8 +185,8 @@ export interface CanaryOptions {
   readonly leaseSeconds?: number
 }
 
-export interface Canary {
-  /** Returns the current figures, or the final ones after `stop`. */
+export interface WriteProbe {
+  /** Returns the current measurements, or the final ones after `stop`. */
   gap(): LongestGap
   /** Like `gap`, but only for the time since `endPreparation`. `max-write-gap` limits this one. */
   limitedGap(): WriteGap
@@ -194,39 +196,39 @@ export interface Canary {
   /** Returns the total of the ignored times, in milliseconds. */
   ignoredMs(): number
   /** Returns the longest gap since the previous call, in milliseconds. */
-  turn(): number
+  takeTurnGap(): number
   /**
    * Stops writing, removes the key and closes all connections. Never rejects; takes a few seconds at most.
    */
   stop(): Promise<void>
 }
 
-/** The result of starting the canary. One that is not running has left no key and no open connection. */
-export type CanaryStart =
-  | { readonly kind: 'running'; readonly canary: Canary }
-  /** Authentication is enabled, and the canary may not write. */
+/** The result of starting the write probe. A failed start leaves no key and no open connection. */
+export type WriteProbeStart =
+  | { readonly kind: 'running'; readonly writeProbe: WriteProbe }
+  /** Authentication is enabled, and the write probe may not write. */
   | { readonly kind: 'denied'; readonly reason: string }
   /** No endpoint accepted a write. */
   | { readonly kind: 'unusable'; readonly reason: string }
 
 /**
- * Starts the canary, which writes one leased key in a loop to measure the pauses that a client sees, or
+ * Starts the write probe, which writes one leased key in a loop to measure the pauses that a client sees, or
  * returns why it cannot start. It changes the endpoint as soon as a write fails or is slow. Its timer does
  * not keep the process alive. If the process dies, the key expires with its lease.
  */
-export const startCanary = async ({
+export const startWriteProbe = async ({
   endpoints,
-  everyMs = EVERY_MS,
+  everyMs = INTERVAL_MS,
   tryMs = 1000,
   leaseSeconds = 60,
-}: CanaryOptions): Promise<CanaryStart> => {
+}: WriteProbeOptions): Promise<WriteProbeStart> => {
   let stoppedAt: number | undefined
   let congestion: Congestion | undefined
   const key = new LeasedKey({
     endpoints,
     tryMs,
     leaseSeconds,
-    isOver: () => stoppedAt !== undefined,
+    isStopped: () => stoppedAt !== undefined,
     onFailover: (next) => congestion?.follow(next),
   })
   const reasons = await key.begin()
@@ -241,7 +243,7 @@ export const startCanary = async ({
   let wake = (): void => {}
   const clock = (): number => stoppedAt ?? performance.now()
   let ignoredMs = 0
-  /** Takes the congestion since the last call out of the open gap, and returns whether there was any. */
+  /** Subtracts the congestion since the last call from the current gap, and returns whether there was any. */
   const ignoreCongestion = (): boolean => {
     const newMs = (congestion?.totalMs() ?? 0) - ignoredMs
     ignoredMs += newMs
@@ -270,7 +272,7 @@ export const startCanary = async ({
   const looping = loop()
   return {
     kind: 'running',
-    canary: {
+    writeProbe: {
       gap: () => writeGapSoFar(gaps, clock()),
       limitedGap: () => writeGapSoFar(limited, clock()),
       beginPreparation: async () => {
@@ -282,7 +284,7 @@ export const startCanary = async ({
         limited = newWriteGaps(clock())
       },
       ignoredMs: () => ignoredMs,
-      turn: () => {
+      takeTurnGap: () => {
         const ms = longestGapInTurn(gaps, clock())
         gaps = withTurnGapReset(gaps)
         return ms

@@ -1,5 +1,5 @@
 // The engine never accesses a host directly: it is control flow over a driver, `ClusterDriver`, and reports
-// to a `RollListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
+// to a `RolloutListener`. The real driver is in apply/ssh-driver.ts, and the simulated one is in
 // __tests__/simulation.
 //
 // An observation is one query of all members. A gate is a health check that must pass before the engine
@@ -40,8 +40,8 @@ export interface MemberView {
   /** The reason why there is no status, as one clause; otherwise empty. */
   readonly reason: string
   /**
-   * True while the revert timer on its host runs, started by this run or by one that died. False if the host
-   * did not respond.
+   * True while the rollback timer on its host runs, started by this run or by one that died. False if the
+   * host did not respond.
    */
   readonly armed: boolean
   /** The start time of its process, from its metrics; absent if unknown. */
@@ -49,8 +49,8 @@ export interface MemberView {
   /** IDs of the members that it has an outgoing connection to; absent if unknown. */
   readonly peers?: readonly string[]
   /**
-   * Set if all other members have live connections to it, but it cannot be queried itself: there is no
-   * session to its host, and other hosts cannot reach its client URL.
+   * Set if the member cannot be queried, but all other members have live connections to it. That happens if
+   * there is no session to its host, and other hosts cannot reach its client URL.
    */
   readonly vouchedFor?: true
 }
@@ -76,7 +76,7 @@ export interface Successor {
   readonly id: string
 }
 
-/** The canary writer's figures so far. */
+/** The write probe's measurements so far. */
 export interface WriteGap {
   /** Longest time without a successful write, milliseconds. */
   readonly longestMs: number
@@ -92,7 +92,7 @@ export interface HostReading {
 
 /** Access to the hosts for comparing a member's health before and after its restart. */
 export interface HealthHosts {
-  /** Never rejects: a signal that cannot be read is a failed answer. */
+  /** Never rejects: a signal that cannot be read is returned as a failed `Answer`. */
   read(member: string): Promise<HostReading>
   /** Returns the baselines that earlier runs have left, by member. Call it while all members serve. */
   load(): Promise<ReadonlyMap<string, HealthBaseline>>
@@ -107,7 +107,7 @@ export interface TurnMarkers {
   /** By member: the turns that the plan found, and those that this run has recorded since. */
   readonly unfinished: ReadonlyMap<string, UnfinishedTurn>
   save(turn: UnfinishedTurn): Promise<void>
-  /** Tells that `ClusterDriver.disarm` has saved the turn. */
+  /** Records in `unfinished` that `ClusterDriver.disarm` has saved the turn. */
   noteSaved(turn: UnfinishedTurn): void
   delete(member: string): Promise<void>
 }
@@ -115,8 +115,8 @@ export interface TurnMarkers {
 /**
  * Everything the engine can do to a cluster. The engine makes one call at a time.
  *
- * Any call may throw Failure, and may have taken effect all the same. Calls on one member are therefore
- * idempotent. After a failure the engine repeats the call or reverts the member before it does anything else.
+ * Any call may throw Failure even though it took effect, so calls on one member are idempotent. After a
+ * failure, the engine repeats the call or rolls the member back before it does anything else.
  */
 export interface ClusterDriver {
   /** Returns the time of a monotonic clock, in milliseconds. */
@@ -124,9 +124,9 @@ export interface ClusterDriver {
   /** Waits for `ms`, or until `wake` is aborted. Never rejects. */
   sleep(ms: number, wake?: AbortSignal): Promise<void>
   /**
-   * Queries every member. Also queries the hosts of the members in `closely` (default: all) and of members
-   * that do not serve. systemd can add nothing about the others, and skipping them keeps the duration of a
-   * roll linear in the number of members.
+   * Queries every member. Also queries systemd on the hosts of the members in `queryHosts` (default: all) and
+   * of members that do not serve. Skipping the other hosts loses nothing, and keeps the duration of a rollout
+   * linear in the number of members.
    *
    * Unreachable members are included with a reason. Throws only if nothing can be queried at all.
    */
@@ -140,39 +140,40 @@ export interface ClusterDriver {
   /** Transfers the leadership to another voter, and resolves when etcd reports success. */
   moveLeader(from: string, to: Successor): Promise<void>
   /**
-   * Starts the revert timer on the host: unless `disarm` follows within `seconds`, the host reverts the
-   * member by itself. Clears the record of an earlier revert. Records and returns the current PID, 0 if none.
+   * Starts the rollback timer on the host: unless `disarm` follows within `seconds`, the host rolls the
+   * member back. Clears the record of an earlier rollback. Records and returns the current PID, or 0.
    */
   arm(member: string, seconds: number): Promise<number>
-  /** Puts the staged files in place and keeps the old ones. A repeated call preserves the originals. */
+  /** Moves the staged files into place and keeps the old ones. A repeated call preserves the originals. */
   swap(member: string): Promise<void>
   /**
    * Restarts the service without waiting for it to be ready. Afterwards no observation shows the old process
    * or an earlier failure, and the restart counter is reset.
    */
   restart(member: string): Promise<void>
-  /** Tells that a member was started with its new unit in another way, and so answers at its new URLs. */
+  /** Records that the member was restarted without `restart`, so that it is queried at its new URLs. */
   noteRestart(member: string): void
   /**
-   * Confirms the change: stops the timer, makes the swap final and writes `done` to the host's journal.
-   * Returns `reverted` if the host has reverted the member since `arm`. Otherwise returns `confirmed`, even
-   * if no timer was running. If it confirms a change, it first saves the marker file of `turn`.
+   * Confirms the change: stops the timer, makes the swap final and writes `journalEntry` to the host's
+   * journal. Returns `reverted` if the host has rolled the member back since `arm`. Otherwise returns
+   * `confirmed`, even if no timer was running. Before it confirms a change, it saves the marker file of
+   * `turn`.
    */
-  disarm(member: string, done?: string, turn?: UnfinishedTurn): Promise<'confirmed' | 'reverted'>
+  disarm(member: string, journalEntry?: string, turn?: UnfinishedTurn): Promise<'confirmed' | 'reverted'>
   /**
    * Restores the files of an unconfirmed change now, as the timer would; the call is harmless if the timer
    * already has. Restarts the service only if files were restored and the process recorded by `arm` has
    * ended, so a change that never started causes no restart. Afterwards the timer is stopped, and no
    * observation shows an earlier state.
    */
-  revert(member: string): Promise<void>
+  rollBack(member: string): Promise<void>
   /**
    * Reports how an unconfirmed change relates to the member's process.
-   * - `same-process`: nothing was swapped, or the process is older, so `revert` restarts nothing.
+   * - `same-process`: nothing was swapped, or the process is older, so `rollbackAdvice` restarts nothing.
    * - `started`: no process ran before, and one was started with only a new key and certificate.
    * - undefined: anything else.
    */
-  leftChange?(member: string): Promise<'same-process' | 'started' | undefined>
+  inspectUnconfirmed?(member: string): Promise<'same-process' | 'started' | undefined>
   /**
    * Defragments the member's database, during which the member serves no requests. Stops waiting after
    * `timeoutMs` or when `wake` is aborted; etcd then continues on its own.
@@ -183,11 +184,11 @@ export interface ClusterDriver {
   /** Asks the member `through` to add a learner, unless it is listed already. Returns its ID. */
   addLearner(member: string, through: string): Promise<string>
   /** Starts a prepared member for the first time, without waiting for it to serve. */
-  found(member: string): Promise<void>
+  startNewMember(member: string): Promise<void>
   /** Promotes a learner, unless it votes already. etcd refuses until it has caught up. */
   promote(member: string, id: string, through: string): Promise<void>
-  /** Sets the peer URLs of a member (with commas) in the member list, unless they are set already. */
-  readdress(id: string, peerUrl: string, through: string): Promise<void>
+  /** Sets a member's comma-separated peer URLs in the member list, unless they are set already. */
+  updatePeerUrls(id: string, peerUrl: string, through: string): Promise<void>
   /** Counts the hosts that keep a connection to the member's peer port open. It needs no metrics. */
   connectedPeers(member: string): Promise<number>
   /** Removes a member from the member list, if it is still there. */
@@ -196,15 +197,19 @@ export interface ClusterDriver {
    * Describes how the membership in the member's raft differs from the member list, as a clause that follows
    * its name. Returns undefined if they match or if that is unknown.
    */
-  oldMembers?(member: string, version: string, listed: readonly MemberListed[]): Promise<string | undefined>
+  compareMembership?(
+    member: string,
+    version: string,
+    listed: readonly MemberListed[],
+  ): Promise<string | undefined>
   /**
    * Waits for the units that were stopped with the member's etcd, and returns a clause for each that does not
    * run again. Absent if no host has such units.
    */
   dependentsDown?(member: string): Promise<readonly string[]>
   /**
-   * Starts the units that an earlier run could not bring back on other hosts than the member's, and describes
-   * those that stay down. Absent if no host has such units.
+   * Starts the dependent units that an earlier run left down on the other members' hosts, and describes those
+   * that stay down. Absent if no host has such units.
    */
   dependentsLeftDown?(member: string): Promise<(NextStep & { readonly why: string }) | undefined>
   /** Checks in the host's journal whether the member has crashed since a run last restarted it. */
@@ -212,26 +217,26 @@ export interface ClusterDriver {
   /** If absent, health is not compared before and after a restart. */
   readonly health?: HealthHosts
   /** Logs the journal of the member's last start, and returns whether and why that process exited. */
-  lastWords(member: string): Promise<ExitReason>
+  readExitReason(member: string): Promise<ExitReason>
   readonly turns: TurnMarkers
   /**
-   * Runs the user's hook on the runner and returns whether there is one. The hook gets the step of the
-   * member's unfinished turn, which may be another operation's. Throws if it fails.
+   * Runs the user's hook on the runner, and returns false if none is set. The hook is told the operation of
+   * the member's unfinished turn, which may differ from this run's. Throws if the hook fails.
    */
   hook(when: 'before' | 'after', member: string): Promise<boolean>
   /** Writes one line to the host's journal. */
   audit(member: string, text: string): Promise<void>
-  /** Returns the canary's figures; undefined if no canary runs. */
+  /** Returns the write probe's measurements; undefined if no probe is running. */
   writeGap(): WriteGap | undefined
   say(line: string): void
 }
 
-export interface RollPolicy {
+export interface RolloutPolicy {
   /** The time a member has to become healthy, in milliseconds. */
   readonly timeoutMs: number
   /** The time it must then stay healthy, in milliseconds. */
   readonly soakMs: number
-  /** A longer write gap stops the roll before the next member; undefined means no limit. */
+  /** A longer write gap stops the rollout before the next member; undefined means no limit. */
   readonly maxWriteGapMs: number | undefined
   /** The time between two observations, in milliseconds. */
   readonly pollMs: number
@@ -254,7 +259,7 @@ export interface RollPolicy {
  * A member whose rollback timer is running must be passed even if nothing is left to change: the engine
  * confirms the change or rolls it back.
  */
-export interface RollTask {
+export interface RolloutTask {
   readonly members: readonly {
     readonly name: string
     /** True for a voter, false for a learner. */
@@ -264,27 +269,27 @@ export interface RollTask {
     /** True if it needs the change. Other members only take part in the gates. */
     readonly roll: boolean
     /**
-     * True if an earlier run's revert timer was running when the task was built. The timer may fire before
-     * the roll begins, and the host then undoes what this task relies on.
+     * True if an earlier run's rollback timer was running when the task was built. The timer may fire before
+     * the rollout begins, and the host then undoes what this task relies on.
      */
     readonly unconfirmed?: boolean
     /** What its restart changes, for the journal. */
     readonly changes?: readonly RolloutChange[]
-    /** Set if an earlier run has changed it. The plan has judged its crashes up to this process. */
+    /** Set if an earlier run has changed it. The plan has already checked for crashes before this process. */
     readonly processAtPlan?: { readonly pid: number; readonly restarts: number }
-    /** True if all others reject its certificate. It is down already, so a new one cannot do harm. */
+    /** True if all others reject its certificate. It is down already, so a new one risks nothing. */
     readonly cutOff?: boolean
     /** True if the plan saw it down. Its change is then a repair, even if it serves by now. */
     readonly wasDown?: boolean
     /** The missing peer connections that its restart is expected to repair, if any. */
     readonly mendsLinks?: LinksFixedByRestart | undefined
-    /** Its unconfirmed change may be the one that gave its peer port TLS. */
+    /** True if its unconfirmed change may have enabled TLS on its peer port. */
     readonly gotPeerTls?: boolean
     /** Set if its restart changes its peer URL, which the member list must follow. */
     readonly moves?: { readonly id: string; readonly from: string; readonly to: string }
     /** The peer URL of a member that is to be added. */
     readonly joins?: string
-    /** Its `--quota-backend-bytes` after the change. Absent: the quota that it reports, as of 3.6. */
+    /** Its `--quota-backend-bytes` after the change. If absent, the quota that etcd 3.6+ reports applies. */
     readonly quotaBytes?: number
     /** The ID of a member that is to be removed. */
     readonly leaves?: string
@@ -295,25 +300,25 @@ export interface RollTask {
   readonly act?: TurnAction | 'renew'
   /** The IDs of members that the plan has left out, such as a learner. The member list may have them. */
   readonly leftOut?: readonly string[]
-  /** Members that this run has already reverted because an earlier run left them unconfirmed. */
+  /** Members that this run has already rolled back because an earlier run left them unconfirmed. */
   readonly undone?: readonly string[]
   /** The cluster ID; empty if it is unknown because there is no quorum. */
   readonly clusterId: string
   /** Members whose database is so near its quota that the action must not write. */
   readonly full?: readonly string[]
-  /** The version that a rollback of the whole upgrade returns to; absent unless the roll is an upgrade. */
+  /** The version that a rollback of the whole upgrade returns to; absent unless the rollout is an upgrade. */
   readonly upgradesFrom?: string | undefined
-  /** True if the roll belongs to staged settings, so that the next plan also refuses after a crash. */
+  /** True if settings are rolled out in stages. After a crash, the next plan is then refused too. */
   readonly stagesSettings?: boolean
-  /** True if the roll changes the minor version. The last member is then the point of no return. */
+  /** True if the rollout changes the minor version. The last member is then the point of no return. */
   readonly minorUpgrade: boolean
 }
 
-/** The progress that a roll made. */
-export interface RollResult {
-  /** Members that were rolled and confirmed, in the order it happened. */
+/** The progress that a rollout made. */
+export interface RolloutResult {
+  /** Members that were changed and confirmed, in order. */
   readonly rolled: readonly string[]
-  /** The member that was reverted, if any. */
+  /** The member that was rolled back, if any. */
   readonly reverted: string | undefined
   /** Members that needed the change but were not touched. */
   readonly untouched: readonly string[]
@@ -339,14 +344,14 @@ export const PASSED: Verdict = { ok: true }
 /** Returns a refusal that waiting may resolve and that blames no member. */
 export const notYet = (reason: string): Refusal => ({ ok: false, reason, final: false })
 
-/** Returns the reason, prefixed with the member's name unless that is the current member, `inHand`. */
+/** Returns the reason, prefixed with the member's name unless that is `currentMember`. */
 export const describeRefusal = (
   { member, reason }: Pick<Refusal, 'member' | 'reason'>,
-  inHand?: string,
-): string => (member === undefined || member === inHand ? reason : `${member}: ${reason}`)
+  currentMember?: string,
+): string => (member === undefined || member === currentMember ? reason : `${member}: ${reason}`)
 
 /**
- * Returns the member and the reason of a failed check, as fields for `rollFailure`; no fields if the check
+ * Returns the member and the reason of a failed check, as fields for `rolloutFailure`; no fields if the check
  * passed.
  */
 export const refusalFacts = (
@@ -354,20 +359,20 @@ export const refusalFacts = (
 ): { readonly member?: string | undefined; readonly why?: string } =>
   verdict.ok ? {} : { member: verdict.member, why: verdict.reason }
 
-/** Observer of a roll in progress. Its methods must not throw or influence the roll. */
-export interface RollListener {
+/** Observer of a rollout in progress. Its methods must not throw or influence the rollout. */
+export interface RolloutListener {
   /** Reports the start of a phase. `member` is empty for the cluster as a whole. */
   began?(member: string, phase: RolloutPhase): void
   ended?(span: PhaseSpan): void
-  looked?(view: ClusterView): void
+  observed?(view: ClusterView): void
   /** Reports what the current phase waits for; empty if the check passes and only has to keep passing. */
   waiting?(reason: string): void
   /** Reports that a member was defragmented and is healthy. */
-  defragmented?(of: Defragmented): void
-  /** Reports a decision worth a notice, as a sentence without a full stop. */
+  defragmented?(sizes: Defragmented): void
+  /** Reports a decision that deserves a notice, as a sentence without a period. */
   decided?(what: string): void
-  /** Reports a check that was left out, and why, as a sentence without a full stop. */
-  leftOut?(what: string): void
+  /** Reports a skipped check and the reason, as a sentence without a period. */
+  skipped?(what: string): void
 }
 
 export interface CurrentPhase {

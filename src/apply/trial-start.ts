@@ -1,6 +1,6 @@
 /*
- * The first start of restored members. They run outside their units and accept only a certificate of this
- * run, so no client can read or write data that may still be thrown away.
+ * The trial start of restored members. They run outside their units and accept only a certificate of this
+ * run, so no client can read or write data that may still be discarded.
  */
 import { highestKnownRevision } from '../cluster/data/restore-record.js'
 import type { SnapshotContents } from '../cluster/keys/keys.js'
@@ -31,18 +31,18 @@ import type { SharedRecord } from '../plan/restore/restore.js'
 import { count, visibleLine } from '../text.js'
 import { pollUntil } from '../time/poll.js'
 import { type ApplyContext, awaitAllThenThrowFirst } from './context.js'
-import { type RestoreSource, withAllScopes } from './restore-work.js'
+import { type RestoreSource, withAllScopes } from './restore-state.js'
 
-export interface ClosedMember {
+export interface TrialMember {
   readonly member: Member
   readonly site: Site
   readonly observed: HostObserved
-  readonly programs: { readonly etcd: string; readonly etcdctl: string }
+  readonly binaries: { readonly etcd: string; readonly etcdctl: string }
 }
 
-export interface ClosedStart
+export interface TrialStart
   extends Pick<ApplyContext, 'say' | 'signal'>, Pick<RestoreSource, 'contents' | 'quota' | 'pems'> {
-  readonly members: readonly ClosedMember[]
+  readonly members: readonly TrialMember[]
   readonly record: SharedRecord
   readonly reference: SnapshotContents
   /** `health-timeout`. */
@@ -51,20 +51,21 @@ export interface ClosedStart
 
 /**
  * Starts the restored members so that no client can reach them, checks their member list, data and a write,
- * and stops them again. Meanwhile it clears the snapshot's alarms and downgrade, and revokes its leases if
- * that was asked for. Throws Failure.
+ * and stops them again. Also clears the snapshot's alarms and downgrade, and revokes its leases if requested.
+ * Throws Failure.
  */
-export const verifyRestoredMembers = (start: ClosedStart): Promise<void> =>
-  withAllScopes<ClosedMember, void, void>(
+export const verifyRestoredMembers = (start: TrialStart): Promise<void> =>
+  withAllScopes<TrialMember, void, void>(
     start.members,
-    (one, inside) => whileClosed(one.site, trialStartCommand(one, start.record.version), inside),
+    (restored, whileRunning) =>
+      whileClosed(restored.site, trialStartCommand(restored, start.record.version), whileRunning),
     async () => {
       // No client is served meanwhile, so requests that do not depend on each other are sent together.
-      const serving = start.members.map((one) => waitForRestoredStatus(start, one))
-      const hashing = start.members.map(async (one, index) => {
+      const serving = start.members.map((restored) => waitForRestoredStatus(start, restored))
+      const hashing = start.members.map(async (restored, index) => {
         await serving[index]
         // The keys are hashed before leases can expire.
-        return requireRestoredAnswer(start, one, HASH, readHash)
+        return requireRestoredAnswer(start, restored, HASH, readHash)
       })
       const [hashes, statuses] = await Promise.all([
         Promise.all(hashing),
@@ -76,7 +77,7 @@ export const verifyRestoredMembers = (start: ClosedStart): Promise<void> =>
         requireRestoredAnswer(start, start.members[0]!, ['put', PROBE_KEY, 'written'], () => undefined),
       ])
       if (start.record.revokesLeases) await revokeLeases(start)
-      // Each member answers only once it has applied all that came before.
+      // A member responds only after it has applied all earlier entries.
       await requireAllRestoredAnswers(start, ['del', PROBE_KEY], String)
       start.say('the new members have a leader and no alarm, and accept writes')
     },
@@ -89,14 +90,14 @@ const PROBE_KEY = 'etcd-deploy/probe/restore'
  * out the directories and the listener for clients.
  */
 const trialStartCommand = (
-  { member, observed, programs }: ClosedMember,
+  { member, observed, binaries }: TrialMember,
   version: string,
 ): readonly string[] => {
   const { name, clientUrl } = member
   const given = nextStartValue(observed, 'election-timeout') ?? ''
   const electionMs = /^\d{1,9}$/.test(given) ? Number(given) : 1000
   return [
-    programs.etcd,
+    binaries.etcd,
     `--name=${name}`,
     `--listen-peer-urls=${(observed.adopted && nextStartValue(observed, 'listen-peer-urls')) || listenPeerUrls(member)}`,
     `--advertise-client-urls=${clientUrl}`,
@@ -118,44 +119,44 @@ const restoreCheckFailure = (
 ): Failure => new Failure({ what: 'the restored members failed their check', where, why, ...step })
 
 /**
- * Runs etcdctl with `words` against one restored member for at most `ms`, and returns the parsed reply or the
+ * Runs etcdctl with `args` against one restored member for at most `ms`, and returns the parsed reply or the
  * reason why there is none. Throws Failure if its etcd has exited.
  */
-const askRestoredMember = async <T>(
-  one: ClosedMember,
-  words: readonly string[],
+const queryRestoredMember = async <T>(
+  restored: TrialMember,
+  args: readonly string[],
   parse: (stdout: string) => T,
   ms: number,
 ): Promise<Answer<T>> => {
-  const result = await askClosedMember(one.site, [one.programs.etcdctl, ...words], ms)
+  const result = await askClosedMember(restored.site, [restored.binaries.etcdctl, ...args], ms)
   if (result.code !== CLOSED_EXITED) return toAnswer(result, parse)
   throw restoreCheckFailure(
     `etcd exited: ${mainLoggedError(result.stderr) || 'it logged no reason'}`,
-    one.member.name,
+    restored.member.name,
     retryAfter('fix that'),
   )
 }
 
-const wholeDatabaseTimeoutMs = ({ contents }: ClosedStart): number => timeForDatabase(contents.sizeBytes)
+const wholeDatabaseTimeoutMs = ({ contents }: TrialStart): number => timeForDatabase(contents.sizeBytes)
 
 const requireRestoredAnswer = async <T>(
-  start: ClosedStart,
-  one: ClosedMember,
-  words: readonly string[],
+  start: TrialStart,
+  restored: TrialMember,
+  args: readonly string[],
   parse: (stdout: string) => T,
 ): Promise<T> => {
-  const answer = await askRestoredMember(one, words, parse, wholeDatabaseTimeoutMs(start))
+  const answer = await queryRestoredMember(restored, args, parse, wholeDatabaseTimeoutMs(start))
   if (answer.ok) return answer.value
-  throw restoreCheckFailure(`etcdctl ${words.join(' ')}: ${answer.reason}`, one.member.name, RETRY)
+  throw restoreCheckFailure(`etcdctl ${args.join(' ')}: ${answer.reason}`, restored.member.name, RETRY)
 }
 
 /** The replies are in the order of the members. */
 const requireAllRestoredAnswers = <T>(
-  start: ClosedStart,
-  words: readonly string[],
+  start: TrialStart,
+  args: readonly string[],
   parse: (stdout: string) => T,
 ): Promise<readonly T[]> =>
-  Promise.all(start.members.map((one) => requireRestoredAnswer(start, one, words, parse)))
+  Promise.all(start.members.map((restored) => requireRestoredAnswer(start, restored, args, parse)))
 
 const firstRowParser =
   <T>(parse: (stdout: string) => readonly T[]) =>
@@ -175,12 +176,12 @@ const [readStatus, readHash] = [firstRowParser(parseEndpointStatus), firstRowPar
  * Waits until a restored member serves, which needs a quorum, and returns its status. Throws Failure if it
  * exits or does not serve in time.
  */
-const waitForRestoredStatus = async (start: ClosedStart, one: ClosedMember): Promise<StatusEntry> => {
+const waitForRestoredStatus = async (start: TrialStart, restored: TrialMember): Promise<StatusEntry> => {
   const timeoutMs = start.timeoutMs + wholeDatabaseTimeoutMs(start) - timeForDatabase(0)
-  const observe = () => askRestoredMember(one, STATUS, readStatus, 3000)
+  const observe = () => queryRestoredMember(restored, STATUS, readStatus, 3000)
   const status = await pollUntil(observe, ({ ok }) => ok, { timeoutMs, everyMs: 100, signal: start.signal })
   if (status.ok) return status.value
-  throw restoreCheckFailure(`it did not join the others: ${status.reason}`, one.member.name, {
+  throw restoreCheckFailure(`it did not join the others: ${status.reason}`, restored.member.name, {
     next: 'check that the peer port is open between the hosts, or raise health-timeout',
   })
 }
@@ -190,7 +191,7 @@ const waitForRestoredStatus = async (start: ClosedStart, one: ClosedMember): Pro
  * and a revision above the old one. Returns `statuses` unchanged.
  */
 const requireRestoredIdentity = async (
-  start: ClosedStart,
+  start: TrialStart,
   statuses: readonly StatusEntry[],
 ): Promise<readonly StatusEntry[]> => {
   const { members, record } = start
@@ -215,7 +216,7 @@ const requireRestoredIdentity = async (
  * database that is full. Throws Failure if it is still at its quota.
  */
 const clearDowngradeAndAlarms = async (
-  start: ClosedStart,
+  start: TrialStart,
   statuses: readonly StatusEntry[],
 ): Promise<void> => {
   const { members, contents, quota, say } = start
@@ -229,8 +230,8 @@ const clearDowngradeAndAlarms = async (
     // Each member has been compacting since its start. This request fails, but only once that is finished
     // (server/storage/mvcc/kvstore.go, updateCompactRev).
     await Promise.all(
-      members.map((one) =>
-        askRestoredMember(one, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start)),
+      members.map((restored) =>
+        queryRestoredMember(restored, ['compact', '--physical', '1'], String, wholeDatabaseTimeoutMs(start)),
       ),
     )
     await requireAllRestoredAnswers(start, ['defrag'], String)
@@ -249,8 +250,8 @@ const clearDowngradeAndAlarms = async (
 }
 
 /** Returns the IDs of the leases that any restored member has. Throws Failure. */
-const listLeases = async (start: ClosedStart): Promise<readonly string[]> => {
-  // A member lists its own leases, so it must first catch up with the others, as it does for this read.
+const listLeases = async (start: TrialStart): Promise<readonly string[]> => {
+  // A member lists leases from its local state, so this linearizable read first makes it catch up.
   await requireAllRestoredAnswers(start, ['get', PROBE_KEY], String)
   return [...new Set((await requireAllRestoredAnswers(start, ['lease', 'list'], parseLeases)).flat())]
 }
@@ -258,32 +259,33 @@ const listLeases = async (start: ClosedStart): Promise<readonly string[]> => {
 const LEASES_PER_CALL = 128
 
 /**
- * Tries to revoke leases with etcdctl, shared out among all hosts. Returns the last error line that etcdctl
- * printed; empty if there was none.
+ * Tries to revoke leases with etcdctl, spreading them over all hosts. Returns the last error line that
+ * etcdctl printed; empty if there was none.
  */
-const revokeLeasesFromAllHosts = async (
-  { members }: ClosedStart,
-  ids: readonly string[],
-): Promise<string> => {
-  const left = [...ids]
-  const share = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length))
-  let complaint = ''
+const revokeLeasesFromAllHosts = async ({ members }: TrialStart, ids: readonly string[]): Promise<string> => {
+  const remaining = [...ids]
+  const batchSize = Math.min(LEASES_PER_CALL, Math.ceil(ids.length / members.length))
+  let lastError = ''
   await awaitAllThenThrowFirst(
-    members.map(async (one) => {
-      while (left.length > 0) {
-        const said = await revokeLeasesWithEtcdctl(one.site, one.programs.etcdctl, left.splice(0, share))
-        complaint = said.trim().split('\n').at(-1) || complaint
+    members.map(async (restored) => {
+      while (remaining.length > 0) {
+        const output = await revokeLeasesWithEtcdctl(
+          restored.site,
+          restored.binaries.etcdctl,
+          remaining.splice(0, batchSize),
+        )
+        lastError = output.trim().split('\n').at(-1) || lastError
       }
     }),
   )
-  return visibleLine(complaint)
+  return visibleLine(lastError)
 }
 
 /**
  * Revokes all leases of the restored cluster, and throws Failure if a member has one left. Deleting only
  * their keys would not do: a client that can still renew its lease believes that it holds its locks.
  */
-const revokeLeases = async (start: ClosedStart): Promise<void> => {
+const revokeLeases = async (start: TrialStart): Promise<void> => {
   const { members, pems, say, signal } = start
   const all = await listLeases(start)
   if (all.length === 0) return say('there is no lease to revoke')
@@ -291,12 +293,12 @@ const revokeLeases = async (start: ClosedStart): Promise<void> => {
     if (signal.aborted) throw error
     say(`leases are revoked with etcdctl, which is slow if there are many: ${errorClause(error)}`)
   })
-  let left = await listLeases(start)
-  if (left.length > 0) {
-    const complaint = await revokeLeasesFromAllHosts(start, left)
-    left = await listLeases(start)
-    const why = `${left.length} of ${count(all.length, 'lease')} could not be revoked: ${complaint}`
-    if (left.length > 0) throw restoreCheckFailure(why, undefined, RETRY)
+  let remaining = await listLeases(start)
+  if (remaining.length > 0) {
+    const lastError = await revokeLeasesFromAllHosts(start, remaining)
+    remaining = await listLeases(start)
+    const why = `${remaining.length} of ${count(all.length, 'lease')} could not be revoked: ${lastError}`
+    if (remaining.length > 0) throw restoreCheckFailure(why, undefined, RETRY)
   }
   say(`revoked ${count(all.length, 'lease')}, and no member has one left`)
 }
@@ -309,7 +311,7 @@ const parseKeyCount = (stdout: string): number =>
  * was written since their start, the hash must also match that of the snapshot in a temporary etcd, if known.
  * `first` has the hashes from right after the start.
  */
-const requireSnapshotData = async (start: ClosedStart, first: readonly HashKvEntry[]): Promise<void> => {
+const requireSnapshotData = async (start: TrialStart, first: readonly HashKvEntry[]): Promise<void> => {
   const { members, reference, say } = start
   const restoredAt = first[0]!.compactRevision
   // This read also waits until each member has caught up with the others.
@@ -318,7 +320,7 @@ const requireSnapshotData = async (start: ClosedStart, first: readonly HashKvEnt
     ['get', '--from-key', '', '--keys-only', '--limit=1', `--rev=${restoredAt}`],
     parseKeyCount,
   )
-  // Expired leases may have moved members on, and older releases cannot hash a compacted revision.
+  // Expired leases may have advanced the revision, and older releases cannot hash a compacted revision.
   const at = highestKnownRevision(first.map(({ revision }) => revision))
   const hashes =
     at === restoredAt ? first : await requireAllRestoredAnswers(start, [...HASH, `--rev=${at}`], readHash)

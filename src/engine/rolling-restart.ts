@@ -1,0 +1,321 @@
+// The rolling restart that applies an upgrade or new settings. `rollingRestartEngine`, at the end of this
+// file, takes the members in turn (turns.ts), and `swapAndRestart` changes one member.
+
+import { isPlainUrl } from '../cluster/member.js'
+import { rolloutEntry } from '../cluster/roll/history.js'
+import { minorOf } from '../cluster/version.js'
+import { errorClause } from '../failure.js'
+import { describeAbort } from '../time/abort.js'
+import { findCrashBlocker } from './crash-gate.js'
+import { defineEngine, oneByOneWithSameData, requireSameData, waitForCluster } from './engine.js'
+import { type MemberRequirements, whyCannotDowngrade } from './gates.js'
+import { retryRequest, chooseCoordinator } from './members.js'
+import { PEERS_CANNOT_CONNECT, requireConnectedPeers } from './peers-with-tls.js'
+import {
+  type ClusterView,
+  type RolloutTask,
+  describeRefusal,
+  type Verdict,
+  type RolloutResult,
+} from './driver.js'
+import { rollBackIfRegressed } from './regression-gate.js'
+import { rollBackAndExplain, RESERVE_MS, type PendingChange, resolveUnconfirmedMembers } from './rollback.js'
+import { cancelledBefore, rolloutFailure } from './rollout-failure.js'
+import { armAndSwap, confirmSwap, stepOrRollBack } from './swap.js'
+import { type Turn, type MemberChange, refuseDowntime, changeMemberWithChecks } from './turns.js'
+import { findLeader, findMember, voterNames } from './view.js'
+import { cancelDeadline, retry, waitFor, type WaitResult, whyUnhealthy } from './wait.js'
+import {
+  clusterCheckExcept,
+  steadyMemberCheck,
+  callKeepingCachedView,
+  memberRequirements,
+  markConfirmedInCache,
+  enterPhase,
+  servingVoters,
+  remainingMembers,
+  targetVersion,
+  type EngineState,
+  successResult,
+} from './state.js'
+
+/**
+ * Restarts one member with its staged files while its host's rollback timer runs, and confirms the change
+ * once the member is healthy. Also writes a new peer URL to the member list. On a failure, rolls the member
+ * back if that is still possible, and throws RolloutFailure.
+ */
+const swapAndRestart: MemberChange = async (engine, turn, view) => {
+  const { member } = turn
+  const target = targetVersion(engine, member)
+  const why = whyCannotDowngrade(view, target)
+  if (why !== undefined) {
+    const next = 'run again, with allow-downgrade set to true: that prepares the data again'
+    throw rolloutFailure(engine, {
+      what: `${member} would not start on etcd ${target}`,
+      member,
+      why,
+      shown: true,
+      next,
+    })
+  }
+  const moves = engine.task.members.find(({ name }) => name === member)?.moves
+  // Changing the member list needs a quorum, which may only return with this restart.
+  const hasQuorum = servingVoters(engine, view).length > 0
+  const pending = await armAndSwap(engine, member, view, async (armed) => {
+    if (moves && hasQuorum) await updatePeerUrlBeforeRestart(engine, armed, moves)
+  })
+  await checkBeforeRestart(engine, turn, pending)
+  await stepOrRollBack(engine, pending, {
+    phase: 'restart',
+    what: `${member} could not be restarted`,
+    call: () => engine.driver.restart(member),
+    started: true,
+  })
+  const required: MemberRequirements = { ...memberRequirements(engine, member), oldPid: pending.pid }
+  await gateAndConfirm(engine, turn, pending, required)
+  if (moves && !hasQuorum) await updatePeerUrlAfterRestart(engine, member, moves)
+  engine.changed.push(member)
+}
+
+type AddressChange = NonNullable<RolloutTask['members'][number]['moves']>
+
+/**
+ * Writes the member's new peer URL to the member list before its restart, because one or two voters have no
+ * quorum without it. The member's outgoing connections keep it in the cluster meanwhile. A later rollback
+ * writes the old URL back. On a failure, rolls back the member and throws RolloutFailure.
+ */
+const updatePeerUrlBeforeRestart = async (
+  engine: EngineState,
+  pending: PendingChange,
+  { id, from, to }: AddressChange,
+): Promise<void> => {
+  const { member, version } = pending
+  // The old address is only worth restoring if the member served there.
+  if (version !== undefined) pending.afterRollback = () => restoreOldAddress(engine, member, { id, from, to })
+  await stepOrRollBack(engine, pending, {
+    phase: 'move',
+    what: 'its new address could not be written to the member list',
+    call: async () => engine.driver.updatePeerUrls(id, to, await chooseCoordinator(engine, member)),
+  })
+}
+
+/** Writes the new peer URL to the member list once the member's restart has restored the quorum. */
+const updatePeerUrlAfterRestart = async (
+  engine: EngineState,
+  member: string,
+  { id, to }: AddressChange,
+): Promise<void> =>
+  retryRequest(engine, member, {
+    phase: 'move',
+    what: 'its new address could not be written to the member list',
+    state: `it serves at ${to}, and the next run updates the member list`,
+    send: async () => engine.driver.updatePeerUrls(id, to, await chooseCoordinator(engine, member)),
+  })
+
+/**
+ * Writes a rolled back member's old peer URL back to the member list. Retries for a limited time, because the
+ * only voter may still be starting, and then only logs the failure.
+ */
+const restoreOldAddress = async (
+  engine: EngineState,
+  member: string,
+  { id, from, to }: AddressChange,
+): Promise<void> => {
+  const { driver, policy } = engine
+  const began = driver.now()
+  const deadline = () => Math.min(began + policy.timeoutMs, cancelDeadline(engine, began))
+  await retry(engine, async () => driver.updatePeerUrls(id, from, await chooseCoordinator(engine, member)), {
+    shouldStop: () => driver.now() + policy.pollMs > deadline(),
+  }).catch((error: unknown) =>
+    driver.say(
+      `${member}: the member list still has its new address ${to}, but it can reach the others; the next run continues from there: ${errorClause(error)}`,
+    ),
+  )
+}
+
+/**
+ * Waits until the other members are healthy, after a member's new files are in place and before its restart.
+ * Rolls the member back and throws RolloutFailure if they are not, if it has become the leader again, if its
+ * rollback timer leaves too little time, or after a cancel.
+ */
+const checkBeforeRestart = async (engine: EngineState, turn: Turn, pending: PendingChange): Promise<void> => {
+  const { driver, policy, task } = engine
+  const what = `${turn.member} was not restarted`
+  const restartBy = pending.armedUntil - policy.timeoutMs - policy.soakMs - RESERVE_MS
+  const until = Math.min(driver.now() + policy.timeoutMs, restartBy)
+  const wait = { until, closely: [turn.member] }
+  // A member that was down at the start of its turn may serve again. All others must then be healthy.
+  const check = (view: ClusterView, index: string | undefined): Verdict => {
+    const serves = findMember(view, turn.member)?.status !== undefined
+    return clusterCheckExcept(engine, serves ? [turn.member] : [turn.member, ...turn.unhealthy])(view, index)
+  }
+  const waited = await waitFor(engine, check, wait)
+  const { verdict, view } = waited
+  const notRestarted = { what, started: false }
+  if (waited.cancelled)
+    throw await rollBackAndExplain(engine, pending, {
+      ...notRestarted,
+      what: `${describeAbort(engine.signal)} and ${what}`,
+    })
+  if (!verdict.ok)
+    throw await rollBackAndExplain(engine, pending, {
+      ...notRestarted,
+      why: describeRefusal(verdict),
+      blames: verdict.member,
+    })
+  const crash = findCrashBlocker(engine, turn)
+  if (crash) {
+    const { why, blames, kinds, next, nextRun } = crash
+    const failure = await rollBackAndExplain(engine, pending, { ...notRestarted, why, blames })
+    throw failure.withFacts({ kinds, next, nextRun })
+  }
+  if (
+    voterNames(task).length > 1 &&
+    view &&
+    findLeader(view)?.name === turn.member &&
+    turn.unhealthy.length === 0
+  ) {
+    throw await rollBackAndExplain(engine, pending, {
+      ...notRestarted,
+      why: 'it has become the leader again',
+    })
+  }
+  if (driver.now() > restartBy) {
+    throw await rollBackAndExplain(engine, pending, {
+      ...notRestarted,
+      why: 'its host was too slow, so not enough time was left to restart it safely',
+    })
+  }
+}
+
+/**
+ * Waits until the restarted member has stayed healthy and confirms it, or else rolls it back and throws
+ * RolloutFailure. The last member of a minor upgrade is confirmed as soon as it is healthy, and is not rolled
+ * back if it fails after that.
+ */
+const gateAndConfirm = async (
+  engine: EngineState,
+  turn: Turn,
+  pending: PendingChange,
+  required: MemberRequirements,
+): Promise<void> => {
+  const { driver, policy, task } = engine
+  const { member } = turn
+  const check = steadyMemberCheck(engine, required, turn.unhealthy)
+  enterPhase(engine, member, 'join')
+  const onPass = (at: number) => enterPhase(engine, member, 'soak', at)
+  const until = Math.min(driver.now() + policy.timeoutMs + policy.soakMs, pending.armedUntil - RESERVE_MS)
+  // Once the last member of a minor upgrade serves, the cluster may reject the old version. That member is
+  // confirmed first and soaked afterwards.
+  const isLast = task.minorUpgrade && remainingMembers(engine).length === 1
+  const steady = isLast ? {} : { steadyMs: policy.soakMs }
+  const common = { closely: [member], onCancel: 'finish', onPass } as const
+  const waited = await waitFor(engine, check, { ...common, until, ...steady })
+  if (!waited.verdict.ok)
+    throw await rollBackAndExplain(engine, pending, rollbackReason(engine, member, waited))
+  await requirePeersWithTls(engine, turn, pending)
+  // A rollback would undo a repair, so a repaired member is compared after its turn, like the last member.
+  if (!isLast && !turn.unhealthy.includes(member)) await rollBackIfRegressed(engine, pending)
+
+  const journalEntry = rolloutEntry(
+    targetVersion(engine, member),
+    task.members.find(({ name }) => name === member)?.changes,
+  )
+  const send = () => confirmSwap(engine, pending, { journalEntry, isSoaked: !isLast })
+  await (isLast ? send() : callKeepingCachedView(engine, send))
+  if (!isLast) return markConfirmedInCache(engine, member)
+  const wait = { until: driver.now() + policy.timeoutMs + policy.soakMs, steadyMs: policy.soakMs }
+  const soaked = await waitFor(engine, check, { ...common, ...wait })
+  if (soaked.cancelled && !soaked.verdict.ok) {
+    engine.changed.push(member)
+    throw cancelledBefore(engine, `the soak of ${member} was over`)
+  }
+  if (!soaked.verdict.ok) {
+    const why = await whyUnhealthy(engine, member, soaked.verdict.reason, soaked.view)
+    throw rolloutFailure(engine, {
+      what: `${member} did not stay healthy`,
+      member,
+      inHand: true,
+      why,
+      shown: true,
+      state: `it was not rolled back and stays on ${required.version}: the cluster moves to ${minorOf(required.version ?? '')} once its last member serves, and rejects the previous version`,
+    })
+  }
+}
+
+/**
+ * Rolls a member back and throws RolloutFailure if TLS was just enabled on its peer port and the others
+ * cannot connect to it. Its outgoing connections keep it healthy, so without metrics no health check would
+ * notice until the last member has changed too and the quorum is lost.
+ */
+const requirePeersWithTls = async (
+  engine: EngineState,
+  turn: Turn,
+  pending: PendingChange,
+): Promise<void> => {
+  const { members } = engine.task
+  const { moves } = members.find(({ name }) => name === turn.member) ?? {}
+  if (!moves || !isPlainUrl(moves.from) || isPlainUrl(moves.to)) return
+  const others = members.filter(({ name }) => name !== turn.member && !turn.unhealthy.includes(name)).length
+  const call = () => requireConnectedPeers(engine, turn.member, others, pending.armedUntil - RESERVE_MS)
+  await stepOrRollBack(engine, pending, { phase: 'prove', what: PEERS_CANNOT_CONNECT, call, started: true })
+}
+
+const rollbackReason = ({ policy, signal }: EngineState, member: string, waited: WaitResult) => {
+  const { verdict, cancelled, view } = waited
+  if (cancelled) return { what: `${describeAbort(signal)} before it was confirmed`, seen: view }
+  const why = verdict.ok ? '' : verdict.reason
+  const late =
+    !verdict.ok && verdict.final ? '' : ` within ${Math.round(policy.timeoutMs / 1000)} s (health-timeout)`
+  return { what: `${member} did not become healthy after its restart${late}`, why, seen: view }
+}
+
+/**
+ * Restarts members one at a time between gates, the leader last, and confirms or rolls back each. It never
+ * takes down two members, nor one while another is unhealthy.
+ *
+ * Throws RolloutFailure with the state of every member; a new run continues from there. After a cancel, the
+ * current member is finished or rolled back and no other is touched.
+ */
+export const rollingRestartEngine = defineEngine<RolloutResult>((engine) => restartAll(engine))
+
+/**
+ * Confirms or rolls back the members that an earlier run left unconfirmed, and returns those that were rolled
+ * back. The caller must observe the hosts and plan again afterwards. Throws RolloutFailure.
+ */
+export const resolveUnconfirmedEngine = defineEngine<readonly string[]>(async (engine) => {
+  await resolveUnconfirmedMembers(engine, 'replan')
+  return [...engine.rolledBackUnconfirmed]
+})
+
+const restartAll = async (engine: EngineState): Promise<RolloutResult> => {
+  await resolveUnconfirmedMembers(engine, 'continue')
+  if (remainingMembers(engine).length === 0) return successResult(engine)
+  refuseDowntime(engine)
+  await oneByOneWithSameData(engine, 'before the rolling restart', async (turn) => {
+    if (engine.task.minorUpgrade && remainingMembers(engine).length === 1)
+      await checkBeforeLastMember(engine, turn.unhealthy)
+    await changeMemberWithChecks(engine, turn, swapAndRestart)
+  })
+  await verifyAfterRestarts(engine)
+  return successResult(engine)
+}
+
+/** No member can be rolled back once the last member of a minor upgrade has restarted. */
+const checkBeforeLastMember = async (engine: EngineState, unhealthy: readonly string[]): Promise<void> => {
+  const [last] = remainingMembers(engine)
+  engine.driver.say(
+    `restarting ${last} completes the upgrade and cannot be undone: checking all members again first`,
+  )
+  await waitForCluster(
+    engine,
+    unhealthy,
+    `${last} was not touched: its upgrade cannot be undone, and the cluster is not stable`,
+  )
+  if (unhealthy.length === 0) await requireSameData(engine, `before the last member`)
+}
+
+const verifyAfterRestarts = async (engine: EngineState): Promise<void> => {
+  await waitForCluster(engine, [], 'all members were updated, but the cluster is not healthy', false)
+  await requireSameData(engine, 'after the rolling restart')
+}
